@@ -56,7 +56,8 @@ class ComparedHeadlineTest {
                 side("b", 10, 10, Double.NaN)))
         .allSatisfy(
             other ->
-                assertThat(ComparedHeadline.of(result(0, side("a", 50, 50, 50), other))).isEmpty());
+                assertThat(ComparedHeadline.of(result(0, side("a", 50, 50, 50), other), true))
+                    .isEmpty());
   }
 
   @Test

@@ -63,6 +63,22 @@ class ComparedScreenTest {
   }
 
   @Test
+  void aRowForEachSettingHasAGradeOnlyIfTheGradesDiffer() {
+    Side[] many =
+        IntStream.rangeClosed(1, 6).mapToObj(i -> side("v" + i, 80 * i, 10)).toArray(Side[]::new);
+    List<String> named = List.of("slowest");
+
+    assertThat(List.of(screen(many), screen(100, result(named, many[0], many[1]))))
+        .allSatisfy(
+            screen ->
+                assertThat(screen).containsOnlyOnce("Firm: ").doesNotContain(" firm", "(firm)"));
+    assertThat(screen(100, result(named, many[0], many[1], side("c", 70, 10))))
+        .containsOnlyOnce(" firm")
+        .containsOnlyOnce(" tentative")
+        .doesNotContain("(firm)", "(tentative)");
+  }
+
+  @Test
   void aBackgroundTaskThatEndsSoonerHasNoFewerFaults() {
     Side[] sides = {side("a", 80, 10), side("b", 20, 10)};
 

@@ -19,8 +19,13 @@ class CurveTest {
       List<Reading> runs = new ArrayList<>();
       for (String millis : point.split(" ", -1)) {
         runs.add(
-            Reading.stored(
-                runs.size(), "fifo", Map.of("slowest", Double.parseDouble(millis) * 1e6), null));
+            millis.equals("killed")
+                ? Reading.stored(runs.size(), "fifo", Map.of(), "out of memory")
+                : Reading.stored(
+                    runs.size(),
+                    "fifo",
+                    Map.of("slowest", Double.parseDouble(millis) * 1e6),
+                    null));
       }
       sides.add(new WorkloadRuns.Side(Map.of(), null, runs, null));
     }
@@ -59,6 +64,23 @@ class CurveTest {
    Taken alone, the lead at 1 is not significant with 5 seeds.
  slowest is lowest with "b" at x 0, but by less than 1 % (not validated).
  """);
+  }
+
+  @Test
+  void theRunsThatSurviveAreNotCompared() {
+    String steady = "50 50 50 50";
+    Curve curve = curve(steady, steady, steady, "90 90 90 90", steady, "10 10 10 killed");
+
+    assertThat(curve.lines().get(1).points())
+        .extracting(Curve.Point::result)
+        .containsExactly(
+            Difference.Result.SLOWER, Difference.Result.UNCHANGED, Difference.Result.OOM_KILL);
+    assertThat(curve.leads()).extracting(Curve.Lead::line).containsExactly("a");
+    assertThat(curve.crossovers()).isEmpty();
+    assertThat(text(curve))
+        .contains("These points are not compared")
+        .containsPattern("b +2 +- +OOM kill")
+        .doesNotContain("-80.0 %");
   }
 
   @Test

@@ -15,8 +15,10 @@ public final class ComparedHeadline {
   /**
    * The largest gain and the largest loss that count. Empty for a suite, or if another metric was
    * asked for.
+   *
+   * @param graded whether each sentence ends with its grade
    */
-  public static List<String> of(ComparisonResult result) {
+  public static List<String> of(ComparisonResult result, boolean graded) {
     WorkloadRuns workload = result.baseFirst().get(0);
     String time = workload.elapsedTime();
     if (result.workloads().size() > 1
@@ -33,11 +35,11 @@ public final class ComparedHeadline {
     return Stream.concat(
             changed.stream().filter(each -> each.effect().change() < 0).min(byChange).stream(),
             changed.stream().filter(each -> each.effect().change() > 0).max(byChange).stream())
-        .map(each -> sentence(workload, each))
+        .map(each -> sentence(workload, each, graded))
         .toList();
   }
 
-  private static String sentence(WorkloadRuns workload, Difference difference) {
+  private static String sentence(WorkloadRuns workload, Difference difference, boolean graded) {
     double before = difference.before().average();
     double after = difference.after().average();
     String settings =
@@ -49,7 +51,7 @@ public final class ComparedHeadline {
             Failures.oneLine(settings.isEmpty() ? "the patched settings" : settings),
             Figures.duration(after),
             Figures.duration(before),
-            Grade.suffix(difference.grade()));
+            graded ? Grade.suffix(difference.grade()) : "");
   }
 
   private static String subject(WorkloadRuns workload) {

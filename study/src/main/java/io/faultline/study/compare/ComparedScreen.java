@@ -143,16 +143,20 @@ public final class ComparedScreen {
     boolean bySetting =
         isNamed() ? lines.size() <= MOST_TABLES : runs.sides().size() > MOST_COLUMNS;
     List<Line> shown = isNamed() ? lines : bySetting ? lines.subList(0, 1) : chosen();
-    List<Block> blocks = new ArrayList<>(List.of(new Sentences(answer(!bySetting))));
-    List<String> notes = new ArrayList<>();
+    List<Line> graded = bySetting ? shown : shown.subList(0, 1);
+    // The line below the table has the grade. Only several grades must be told apart above it.
+    boolean mixed = graded.stream().flatMap(line -> line.levels().stream()).distinct().count() > 1;
     boolean orders = compared.interleavings() > 1;
+    List<Block> blocks =
+        new ArrayList<>(List.of(new Sentences(answer(mixed && !bySetting && !orders))));
+    List<String> notes = new ArrayList<>();
     if (bySetting) {
-      shown.forEach(line -> blocks.add(ComparedTables.brief(line.metric, compared)));
+      shown.forEach(line -> blocks.add(ComparedTables.brief(line.metric, compared, mixed)));
       notes.addAll(ComparedTables.marker(variants().size()).lines().toList());
     } else {
       blocks.add(variants().size() > 1 ? columns(shown) : pair(shown, terminal));
       if (orders) {
-        blocks.add(ComparedTables.brief(shown.get(0).metric, compared));
+        blocks.add(ComparedTables.brief(shown.get(0).metric, compared, mixed));
       }
       if (variants().size() > 1
           && shown.stream().flatMap(Line::changes).anyMatch(change -> !change.differs())) {
@@ -166,11 +170,10 @@ public final class ComparedScreen {
     notes.addAll(runs.absences(isNamed() ? names() : List.of(runs.elapsedTime())));
     notes.addAll(
         GradeText.lines(
-            (bySetting ? shown : shown.subList(0, 1))
-                .stream()
-                    .flatMap(line -> differences(line).stream())
-                    .flatMap(each -> Stream.ofNullable(each.grade()))
-                    .toList()));
+            graded.stream()
+                .flatMap(line -> differences(line).stream())
+                .flatMap(each -> Stream.ofNullable(each.grade()))
+                .toList()));
     if (!bySetting) {
       otherGrades(shown).ifPresent(notes::add);
     }
@@ -209,37 +212,17 @@ public final class ComparedScreen {
     return Stream.concat(Stream.of(lines.get(0)), others.stream().filter(kept::contains)).toList();
   }
 
-  /**
-   * The headline, with what it does not say about the main metric and the tasks before its
-   * warnings.
-   *
-   * @param gradedBelow whether a line below the table has the grade, if there is only one
-   */
-  private List<String> answer(boolean gradedBelow) {
-    List<String> ofTime = ComparedHeadline.of(result);
-    List<String> own = new ArrayList<>(incomplete());
+  /** The headline, with what it does not say about the main metric and the tasks. */
+  private List<String> answer(boolean graded) {
+    List<String> ofTime = ComparedHeadline.of(result, graded);
+    List<String> own = new ArrayList<>(ofTime);
+    own.addAll(incomplete());
     if (ofTime.isEmpty()) {
       own.addAll(ofMainMetric());
     }
     extremes(this::isSpeed).forEach(cell -> own.add(ofTasks(cell)));
     own.addAll(new ComparedFindings(compared, metrics(lines)).locks().lines().toList());
-    List<String> answer = new ArrayList<>(compared.headline());
-    answer.addAll(
-        ofTime.isEmpty()
-            ? compared.evidence().warnings().size()
-            : answer.indexOf(ofTime.get(ofTime.size() - 1)) + 1,
-        own);
-    if (gradedBelow && lines.get(0).levels().size() == 1) {
-      lines
-          .get(0)
-          .changes()
-          .map(change -> Grade.suffix(change.grade()))
-          .forEach(
-              suffix ->
-                  answer.replaceAll(
-                      line -> ofTime.contains(line) ? line.replace(suffix, "") : line));
-    }
-    return answer;
+    return result.headline(own);
   }
 
   /** The settings whose runs had kills or failed. */

@@ -267,8 +267,8 @@ public final class ComparedTables {
   }
 
   /** The table of a metric, without the spread of each mean if there is a difference to show. */
-  static Block brief(Compared.Metric metric, Compared compared) {
-    return table(metric, compared.baseline(), compared.interleavings() > 1, false, true);
+  static Block brief(Compared.Metric metric, Compared compared, boolean graded) {
+    return table(metric, compared.baseline(), compared.interleavings() > 1, false, graded);
   }
 
   /**

@@ -59,9 +59,14 @@ public record ComparisonResult(
 
   /** The sentences with which every view opens. */
   public List<String> headline() {
+    return headline(ComparedHeadline.of(this, true));
+  }
+
+  /** An answer, with the warnings that come before and after it. */
+  List<String> headline(List<String> answer) {
     List<String> lines = new ArrayList<>();
     workloads.forEach(workload -> lines.addAll(workload.evidence().warnings()));
-    lines.addAll(ComparedHeadline.of(this));
+    lines.addAll(answer);
     lines.addAll(warnings);
     lines.addAll(idleSettings());
     return lines;

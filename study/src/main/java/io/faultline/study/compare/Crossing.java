@@ -15,9 +15,9 @@ final class Crossing {
   private final double[] least;
   private final double[] most;
 
-  private final List<Effect> effects;
+  private final List<Difference> effects;
 
-  private Crossing(Curve.Line one, Curve.Line other, List<Effect> effects) {
+  private Crossing(Curve.Line one, Curve.Line other, List<Difference> effects) {
     this.effects = effects;
     int points = one.points().size();
     x = new double[points];
@@ -30,7 +30,8 @@ final class Crossing {
       x[i] = first.x();
       difference[i] =
           Objects.requireNonNull(second.average()) - Objects.requireNonNull(first.average());
-      Interval interval = effects.get(i).interval().orElse(new Interval(Double.NaN, Double.NaN));
+      Interval interval =
+          effects.get(i).effect().interval().orElse(new Interval(Double.NaN, Double.NaN));
       least[i] = interval.low() * Objects.requireNonNull(first.average());
       most[i] = interval.high() * Objects.requireNonNull(first.average());
     }
@@ -44,8 +45,10 @@ final class Crossing {
    * @return how many others there are
    */
   static int between(
-      Curve.Line one, Curve.Line other, List<Effect> effects, List<Curve.Crossover> clear) {
-    if (!complete(one) || !complete(other)) {
+      Curve.Line one, Curve.Line other, List<Difference> effects, List<Curve.Crossover> clear) {
+    if (!complete(one)
+        || !complete(other)
+        || effects.stream().anyMatch(each -> each.obstacle() != null)) {
       return 0;
     }
     Crossing lines = new Crossing(one, other, effects);
@@ -90,7 +93,7 @@ final class Crossing {
   /** The nearest point from one on, in a direction, at which the lines differ; -1 for none. */
   private int parted(int from, int step) {
     for (int i = from; i >= 0 && i < x.length; i += step) {
-      if (effects.get(i).isBeyondChance()) {
+      if (effects.get(i).effect().isBeyondChance()) {
         return i;
       }
     }

@@ -79,7 +79,7 @@ public record Curve(
    *
    * @param dips whether its minimum is below both ends
    * @param peaks whether its maximum is above both ends
-   * @param grade of the change from the first point to the last
+   * @param grade of the change from the first point to the last; null if they cannot be compared
    */
   public record Course(boolean endsDiffer, boolean dips, boolean peaks, @Nullable Grade grade) {}
 
@@ -104,6 +104,7 @@ public record Curve(
    * @param runs the value of each run
    * @param outcomes null unless the metric is a time that falls into two groups
    * @param difference from the first line at this point
+   * @param result the verdict on it; null for the first line
    */
   public record Point(
       double x,
@@ -116,7 +117,8 @@ public record Curve(
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LockLimit limit,
       List<Double> runs,
       @Nullable TwoOutcomes outcomes,
-      Compared.@Nullable Change difference) {}
+      Compared.@Nullable Change difference,
+      Difference.@Nullable Result result) {}
 
   /**
    * Where two lines cross, by linear interpolation between points.
@@ -158,6 +160,7 @@ public record Curve(
         Sample sample = measurement.side(combination).sample(plan.metric());
         Optional<Interval> interval = sample.interval();
         Axis.Point at = plan.axis().points().get(i);
+        Difference difference = line == 0 ? null : effects.at(0, line, i);
         points.add(
             new Point(
                 at.x(),
@@ -170,7 +173,8 @@ public record Curve(
                 measurement.side(combination).limit(),
                 sample.runs(),
                 TwoOutcomes.of(sample),
-                effects.fromFirstLine(line, i)));
+                difference == null ? null : Compared.Change.of(difference),
+                difference == null ? null : difference.result()));
         failed +=
             (int)
                 measurement.side(combination).runs().stream()

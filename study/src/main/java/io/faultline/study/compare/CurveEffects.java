@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares the lines of a curve with each other, and the points of each line. */
 final class CurveEffects {
@@ -25,7 +24,7 @@ final class CurveEffects {
   private final int points;
   private final int lines;
   private final int sign;
-  private final Map<Pair, Effect> effects = new LinkedHashMap<>();
+  private final Map<Pair, Difference> differences = new LinkedHashMap<>();
 
   /** Two lines at one point. The earlier line is the base. */
   private record Pair(int base, int line, int point) {}
@@ -45,28 +44,18 @@ final class CurveEffects {
     for (int base = 0; base < lines; base++) {
       for (int line = base + 1; line < lines; line++) {
         for (int point = 0; point < points; point++) {
-          effects.put(
-              new Pair(base, line, point),
-              side(line, point).effect(side(base, point), plan.metric()));
+          differences.put(new Pair(base, line, point), of(side(base, point), side(line, point)));
         }
       }
     }
-    Iterator<Effect> corrected = Effect.corrected(List.copyOf(effects.values())).iterator();
-    effects.replaceAll((pair, effect) -> corrected.next());
+    Iterator<Difference> corrected =
+        Difference.corrected(List.copyOf(differences.values())).iterator();
+    differences.replaceAll((pair, difference) -> corrected.next());
   }
 
   /** How a line differs from an earlier one, point by point. */
-  List<Effect> between(int base, int line) {
-    return IntStream.range(0, points).mapToObj(point -> effect(base, line, point)).toList();
-  }
-
-  /** How a point differs from that of the first line; null if they cannot be compared. */
-  Compared.@Nullable Change fromFirstLine(int line, int point) {
-    return line == 0
-        ? null
-        : Compared.Change.of(
-            new Difference(
-                side(0, point), side(line, point), plan.metric(), effect(0, line, point), null));
+  List<Difference> between(int base, int line) {
+    return IntStream.range(0, points).mapToObj(point -> at(base, line, point)).toList();
   }
 
   /** The ranges in which one line is ahead. Those with a lead of less than 1 % come last. */
@@ -140,18 +129,16 @@ final class CurveEffects {
     boolean unanimous = true;
     List<Grade> grades = new ArrayList<>();
     for (int rival : ranked.subList(1, ranked.size())) {
-      Effect effect = effect(Math.min(best, rival), Math.max(best, rival), point);
-      if (effect.isWithinLockError()) {
+      Difference difference = at(Math.min(best, rival), Math.max(best, rival), point);
+      int ahead = best > rival ? sign : -sign;
+      if (difference.obstacle() != null || difference.effect().isWithinLockError()) {
         return Optional.empty();
       }
-      Stream.ofNullable(side(best, point).grade(side(rival, point), plan.metric(), effect))
-          .forEach(grades::add);
-      large &= effect.isLarge();
-      significant &= direction(effect) == (best > rival ? sign : -sign);
+      Stream.ofNullable(difference.grade()).forEach(grades::add);
+      large &= difference.effect().isLarge();
+      significant &= direction(difference) == ahead;
       unanimous &=
-          Arrays.stream(side(best, point).changes(side(rival, point), plan.metric()))
-                  .filter(change -> sign * change > 0)
-                  .count()
+          Arrays.stream(difference.changes()).filter(change -> ahead * change > 0).count()
               == runs.seeds();
     }
     return significant || unanimous
@@ -171,30 +158,32 @@ final class CurveEffects {
     }
     WorkloadRuns.Side first = side(line, known.get(0));
     WorkloadRuns.Side last = side(line, known.get(known.size() - 1));
-    List<Effect> fromEnds =
-        Effect.corrected(
+    List<Difference> fromEnds =
+        Difference.corrected(
             known.stream()
                 .sorted(Comparator.comparingDouble(point -> average(line, point)))
-                .flatMap(
-                    point ->
-                        Stream.of(first, last)
-                            .map(end -> side(line, point).effect(end, plan.metric())))
+                .flatMap(point -> Stream.of(first, last).map(end -> of(end, side(line, point))))
                 .toList());
-    Effect whole = last.effect(first, plan.metric());
+    Difference whole = of(first, last);
     return new Curve.Course(
         direction(whole) != 0,
-        fromEnds.stream().limit(2).allMatch(effect -> direction(effect) < 0),
-        fromEnds.stream().skip(fromEnds.size() - 2L).allMatch(effect -> direction(effect) > 0),
-        last.grade(first, plan.metric(), whole));
+        fromEnds.stream().limit(2).allMatch(each -> direction(each) < 0),
+        fromEnds.stream().skip(fromEnds.size() - 2L).allMatch(each -> direction(each) > 0),
+        whole.obstacle() == null ? whole.grade() : null);
   }
 
   /** The sign of a change, or 0 if it may be chance. A curve with one seed has no randomness. */
-  private int direction(Effect effect) {
+  private int direction(Difference difference) {
+    Effect effect = difference.effect();
     return effect.isBeyondChance() || runs.seeds() == 1 ? (int) Math.signum(effect.change()) : 0;
   }
 
-  private Effect effect(int base, int line, int point) {
-    return Objects.requireNonNull(effects.get(new Pair(base, line, point)));
+  private Difference of(WorkloadRuns.Side base, WorkloadRuns.Side other) {
+    return Difference.of(base, other, plan.metric());
+  }
+
+  Difference at(int base, int line, int point) {
+    return Objects.requireNonNull(differences.get(new Pair(base, line, point)));
   }
 
   private WorkloadRuns.Side side(int line, int point) {

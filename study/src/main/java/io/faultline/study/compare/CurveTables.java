@@ -1,8 +1,8 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.grade.Grade;
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.CsvText;
-import io.faultline.study.output.Figures;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.output.TextTable;
 import java.util.ArrayList;
@@ -147,10 +147,12 @@ final class CurveTables {
           table.row(
               label(line),
               point.label(),
-              Figures.change(change.relative()),
+              ChangeText.signed(change.relative()),
               ComparedTables.certainty(change),
               change.significant() && change.beyondChance() ? "*" : "",
               Grade.cell(change.grade()));
+        } else if (point.average() != null && point.result() != null && curve.seeds() > 1) {
+          table.row(label(line), point.label(), "-", point.result().shown(), "", "");
         }
       }
     }
@@ -185,7 +187,9 @@ final class CurveTables {
         + (course.peaks() ? ". Its maximum is " + told(most, "") : "")
         + (course.endsDiffer() || course.dips() || course.peaks()
             ? ".\n"
-            : ". The change is not significant.\n");
+            : course.grade() == null
+                ? ". These points are not compared, because some runs have no value.\n"
+                : ". The change is not significant.\n");
   }
 
   /** The ranges of the axis in which a process was killed; empty if there are none. */
