@@ -1,6 +1,6 @@
-import type { Cure, Finished, Metric, Setting } from "./api";
+import type { Cure, Finished, Judged, Metric, Setting } from "./api";
 import { captureDetails } from "./capture";
-import { differs, doSameWork, haveSameSpan, ofKills, ofTimes, WHOLE_RUN } from "./contrast";
+import { doSameWork, haveSameSpan, ofKills, ofTimes, WHOLE_RUN } from "./contrast";
 import { button, type Child, h, Status } from "./dom";
 import { count, elapsed, percent, signed } from "./figures";
 import type { Runner } from "./run";
@@ -12,7 +12,7 @@ import { SHOW_START, type ShowStart, worstCollapse } from "./timeline/collapse";
 export type Difference = { setting: Setting; before: string; undo: () => void };
 
 /** What five seeds of two runs gave, or why they could not be run. */
-export type Tested = { metrics?: Metric[]; failure?: string };
+export type Tested = { judged?: Judged; failure?: string };
 
 const points = (a: number, b: number) => `${b > a ? "+" : ""}${(100 * (b - a)).toFixed(1)}\u00a0points`;
 function relative(a: number, b: number): string {
@@ -63,12 +63,12 @@ function cause(a: Runner, b: Runner, differences: Difference[]): string {
   return only && !second ? ` (${only.setting.label}: ${labelOf(only.setting).replace(/ \(.*/, "")})` : "";
 }
 
-function compared(a: Finished, b: Finished, cause: string, { metrics, failure }: Tested): [string, string?] {
+function compared(a: Finished, b: Finished, cause: string, { judged, failure }: Tested): [string, string?] {
   if (a.experiment === b.experiment)
     return ["Both runs have the same settings. Change a setting of run B to compare them."];
   if (a.headline.kills + b.headline.kills > 0) return [ofKills(a, b, cause)];
   if (failure) return [`Run B${cause} could not be compared with run A.`, failure];
-  return metrics ? ofTimes(a, b, cause, metrics) : [`Comparing run B${cause} with run A over five seeds ...`];
+  return judged ? ofTimes(a, b, cause, judged) : [`Comparing run B${cause} with run A over five seeds ...`];
 }
 
 function doubt(runs: Runner[]): string {
@@ -150,7 +150,8 @@ export class Answer {
     const lines = [...new Set(runs.flatMap((run) => run.finished?.summary.evidence?.line ?? []))];
     if (first || failed)
       this.evidence.textContent = lines.length > 1 ? `Run A: ${lines[0]} Run B: ${lines[1]}` : (lines[0] ?? "");
-    if (first || !this.numbers.firstChild) this.numbers.replaceChildren(...tiles(first, second, tested.metrics));
+    if (first || !this.numbers.firstChild)
+      this.numbers.replaceChildren(...tiles(first, second, tested.judged?.metrics));
   }
 }
 
@@ -170,7 +171,7 @@ function tiles(first?: Finished, second?: Finished, metrics: Metric[] = []): HTM
       const [one, other] = metrics.find(({ name }) => name === metric)?.combinations ?? [];
       const comparable = (metric === WHOLE_RUN ? haveSameSpan : doSameWork)(first, second);
       const agrees = ((other?.average ?? 0) - (one?.average ?? 0)) * (b[key] - a[key]) > 0;
-      if (comparable && agrees && differs(other?.difference))
+      if (comparable && agrees && other?.difference?.differs)
         parts.push(h("span", { class: b[key] < a[key] ? "better" : "worse" }, change(a[key], b[key])));
       parts.push(h("small", {}, `A: ${format(a[key])}`));
     }

@@ -150,8 +150,8 @@ export type Change = {
   low: number | null;
   high: number | null;
   significant: boolean;
-  p?: number | null;
-  /** Missing in the files of earlier releases. */
+  /** Whether the change counts. Missing in the files of earlier releases, like `deterministic`. */
+  differs?: boolean;
   deterministic?: boolean;
   /** A lock is contended, and the change is too small for the lock model to establish. */
   withinLockError?: boolean;
@@ -162,6 +162,10 @@ export type Metric = {
   unit: Unit;
   combinations: { values: Record<string, string>; average: number | null; difference: Change | null }[];
 };
+
+/** Five seeds of two runs. `verdicts` has the judged change of each time by the name of its metric. */
+export type Judged = { metrics: Metric[]; verdicts: Record<string, Verdict>; notes: string[] };
+export type Verdict = { counts: boolean; words: string };
 
 export type Parameters = Record<string, string>;
 

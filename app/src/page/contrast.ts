@@ -1,18 +1,14 @@
-/** What may be said about two runs. A difference is claimed only for the same work, and only if five seeds confirm it. */
+/** What may be said about two runs. A difference is claimed only for the same work, and only if the server says that it counts. */
 
-import type { Change, Finished, Metric, Summary } from "./api";
-import { elapsed, percent, signed } from "./figures";
+import type { Change, Finished, Judged, Summary, Verdict } from "./api";
+import { elapsed, signed } from "./figures";
 
 type Task = Summary["tasks"][number];
 
 /** The time of the whole run or of one task, as means of five seeds. */
-type Timed = { task?: string; before: number; after: number; change: Change };
+type Timed = Verdict & { task?: string; before: number; after: number; change: Change };
 
 export const WHOLE_RUN = "virtualNanos";
-const LEVEL = 0.05;
-
-/** A smaller share is printed as 0.0 %. */
-const VISIBLE = 0.0005;
 
 const nameOf = (task: Task) => `${task.process}.${task.name}`;
 
@@ -39,21 +35,16 @@ export function haveSameSpan(a: Finished, b: Finished): boolean {
   return doSameWork(a, b) && one === other;
 }
 
-/** Whether a change is established. Among several tests, each must pass Bonferroni's stricter level. */
-export function differs(change: Change | null | undefined, tests = 1): boolean {
-  if (!change || change.withinLockError) return false;
-  if (change.deterministic) return change.relative !== 0;
-  return change.significant && (change.p ?? 0) * tests < LEVEL;
-}
-
-function times(a: Finished, b: Finished, metrics: Metric[]): Timed[] {
+function times(a: Finished, b: Finished, { metrics, verdicts }: Judged): Timed[] {
   const inB = new Set(b.summary.tasks.map(workOf));
   const common = a.summary.tasks.filter((task) => !task.background && inB.has(workOf(task))).map(nameOf);
   const byName = new Map(metrics.map((metric) => [metric.name, metric.combinations]));
   const timed = (task?: string): Timed[] => {
-    const [one, other] = byName.get(task ? `tasks.${task}.virtualNanos` : WHOLE_RUN) ?? [];
-    return one?.average && other?.average && other.difference
-      ? [{ task, before: one.average, after: other.average, change: other.difference }]
+    const name = task ? `tasks.${task}.virtualNanos` : WHOLE_RUN;
+    const [one, other] = byName.get(name) ?? [];
+    const verdict = verdicts[name];
+    return verdict && one?.average && other?.average && other.difference
+      ? [{ ...verdict, task, before: one.average, after: other.average, change: other.difference }]
       : [];
   };
   const ofTasks = common.flatMap((task) => timed(task));
@@ -65,16 +56,7 @@ function times(a: Finished, b: Finished, metrics: Metric[]): Timed[] {
 
 const ratio = ({ before, after }: Timed) => after / before;
 const size = (timed: Timed) => Math.abs(Math.log(ratio(timed)));
-const established = (all: Timed[]) =>
-  all.filter((timed) => differs(timed.change, all.length) && size(timed) >= VISIBLE);
-
-/** Such as "12.0 % more time", and the word that introduces what it is compared with. */
-function amount(timed: Timed): [string, string] {
-  const by = ratio(timed);
-  return by >= 2
-    ? [`${by.toFixed(1)} times as long`, "as"]
-    : [`${percent(Math.abs(by - 1))} ${by > 1 ? "more" : "less"} time`, "than"];
-}
+const established = (all: Timed[]) => all.filter((timed) => timed.counts);
 
 function measured({ task, before, after, change: { low, high, deterministic } }: Timed): string {
   const interval = low === null || high === null ? "" : ` (95\u00a0% CI ${signed(low)} to ${signed(high)})`;
@@ -91,32 +73,22 @@ export function ofKills({ headline: a }: Finished, { headline: b }: Finished, ca
 }
 
 /** The headline, and the figures behind it. `cause` names what sets run B apart. */
-export function ofTimes(a: Finished, b: Finished, cause: string, metrics: Metric[]): [string, string] {
-  const all = times(a, b, metrics);
+export function ofTimes(a: Finished, b: Finished, cause: string, judged: Judged): [string, string] {
+  const all = times(a, b, judged);
   const [largest] = all.sort((x, y) => size(y) - size(x));
   if (!largest) return ["The runs have no task in common, so their times cannot be compared.", ""];
   const basis = (...told: Timed[]) =>
     [
       `Over five seeds, ${told.map(measured).join(", and ")}.`,
       ...new Set(told.flatMap(({ change }) => change.grade?.explanation ?? [])),
+      ...judged.notes,
     ].join(" ");
   const found = established(all);
-  const [first] = found;
-  if (!first) {
-    const subject = largest.task ? "a task that both runs have" : "the run";
-    return [
-      all.some(({ change }) => change.withinLockError)
-        ? `The difference between run B${cause} and run A is within the error of the lock model.`
-        : `Run B${cause} does not significantly change the time of ${all.length === 1 ? (largest.task ?? subject) : subject}.`,
-      basis(largest),
-    ];
-  }
-  const [by, than] = amount(first);
-  if (!first.task) return [`Run B${cause} takes ${by} ${than} run A.`, basis(first)];
+  const [first = largest] = found;
+  if (!first.task) return [`Run B${cause} ${first.words}.`, basis(first)];
+  if (!first.counts && all.length > 1)
+    return [`In run B${cause}, no task has a change in time that counts.`, basis(first)];
   const opposed = found.find((timed) => ratio(timed) > 1 !== ratio(first) > 1);
-  const but = opposed ? `, but ${opposed.task} takes ${amount(opposed)[0]}` : "";
-  return [
-    `In run B${cause}, ${first.task} takes ${by} ${than} in run A${but}.`,
-    basis(first, ...(opposed ? [opposed] : [])),
-  ];
+  const but = opposed ? `, but ${opposed.task} ${opposed.words}` : "";
+  return [`In run B${cause}, ${first.task} ${first.words}${but}.`, basis(first, ...(opposed ? [opposed] : []))];
 }

@@ -1,5 +1,5 @@
 import type { Tested } from "./answer";
-import { type Change, type Finished, job, Latest, type Metric, type Parameters } from "./api";
+import { type Change, type Finished, type Judged, job, Latest, type Parameters } from "./api";
 import { WHOLE_RUN } from "./contrast";
 import { button, h, Status, save, table } from "./dom";
 import { figure, signed } from "./figures";
@@ -89,7 +89,8 @@ export class Versus implements Pane {
     if ([a, b].some((run) => run.finished?.headline.kills)) return;
     this.seeds.begin(async (signal) => {
       const both = paired(a, b);
-      const metrics = await job<Metric[]>("chance", both, signal);
+      const judged = await job<Judged>("versus", both, signal);
+      const { metrics } = judged;
       const ofTasks = metrics.filter(({ name }) => name.startsWith("tasks."));
       const listed = metrics.filter((metric) => ofTasks.length <= MOST_TASKS || !metric.name.startsWith("tasks."));
       const rows = listed.map(({ name, unit, combinations }) => [
@@ -106,7 +107,7 @@ export class Versus implements Pane {
           this.status.element,
         ),
       );
-      this.tell({ metrics });
+      this.tell({ judged });
     });
   }
 

@@ -65,7 +65,7 @@ test("a scattered reader is offered the cure for its kind of memory", async () =
     await finished();
     assert.deepEqual(await page.getByRole("button", { name: /^Try / }).allTextContents(), [cure]);
     await press(cure);
-    await page.locator(".answer h2:not(.stale)", { hasText: /less time/ }).waitFor();
+    await page.locator(".answer h2:not(.stale)", { hasText: /less time|as fast/ }).waitFor();
   }
 });
 

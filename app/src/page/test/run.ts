@@ -105,10 +105,7 @@ test("a second run is compared in the answer, with whether the difference is cha
   assert.match(await answer.locator("h2").innerText(), /^Both runs have the same settings/);
   await change(choice("Hit counter").selectOption("vma"));
   await answer.getByText(/^Over five seeds/).waitFor();
-  assert.match(
-    await answer.locator("h2").innerText(),
-    /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time than run A\.$/,
-  );
+  assert.match(await answer.locator("h2").innerText(), /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time\.$/);
   assert.match(await answer.locator("dd").nth(1).innerText(), /%\s+A: [\d,]+$/);
   await assertOnFirstScreen(...firstScreen(), page.locator(".setting.changed"));
   await tab("A against B");
@@ -142,7 +139,7 @@ test("a headline claims no difference that is chance, and compares only a task w
   );
   assert.equal(
     await headline({ "a.source": source, "b.source": source, "b.page-cluster": "4" }),
-    "Run B (page-cluster: 4) does not significantly change the time of the run.",
+    "Run B (page-cluster: 4) has no significant change in time.",
   );
   assert.match(await answer.locator("dd").first().innerText(), /^[\d.]+ ms\s+A: [\d.]+ ms$/);
 
@@ -152,6 +149,12 @@ test("a headline claims no difference that is chance, and compares only a task w
   );
   assert.equal(await answer.locator(".better, .worse").count(), 0);
   assert.equal(await menu.locator("option[value='work/curve']").count(), 1, "run B's menu has the saved results");
+});
+
+test("identical runs are said to be identical", async () => {
+  await link({ "a.source": "mixed", "a.vma-ra": "on", "b.source": "mixed", "b.vma-ra": "off" });
+  await answer.locator("h2", { hasText: /^(?!Running|Comparing)./ }).waitFor();
+  assert.match(await answer.innerText(), /had no effect: the runs have identical times and counters/);
 });
 
 test("a switch without an effect says why, and zram gets a neutral name", async () => {

@@ -110,11 +110,11 @@ test(`each claim of the tour holds for each of ${SEEDS} seeds`, async () => {
 test("each comparison of the tour has a significant headline, and what a step points at is on the first screen", async () => {
   const headlines = [
     (await run(STEPS[0]?.a)).headlineSentences[0],
-    /^In run B \(Random tasks: 1\), p1\.seq takes [\d.]+\s% more time than in run A\.$/,
+    /^In run B \(Random tasks: 1\), p1\.seq takes [\d.]+\s(% more time|times as long)\.$/,
     (await run(STEPS[2]?.a)).headlineSentences[0],
-    /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time than run A\.$/,
-    /^In run B \(Swap layout: Interleaved\), p1\.seq takes [\d.]+\s% more time than in run A/,
-    /^In run B \(Placement: Addresses\), p1\.seq takes [\d.]+\s% less time than in run A/,
+    /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time\.$/,
+    /^In run B \(Swap layout: Interleaved\), p1\.seq takes [\d.]+\s(% more time|times as long)/,
+    /^In run B \(Placement: Addresses\), p1\.seq (takes [\d.]+\s% less time|is [\d.]+ times as fast)/,
   ];
   await link({ view: "tour", "tour.name": "2012" });
   for (const [i, { pane, title }] of STEPS.entries()) {
@@ -207,11 +207,11 @@ test(`each claim about the trap holds over ${TRAP_SEEDS} seeds`, async () => {
 
 test("the tour goes from the trap to its cause, its cure and the limits of the cure", async () => {
   const headlines = [
-    /Per thread.* less time/,
+    /Per thread.* (less time|as fast)/,
     /report\.scan/,
-    /Random tasks: 1.* less time/,
-    /proposed-readahead: on.* less time/,
-    /proposed-readahead: on.* more time/,
+    /Random tasks: 1.* (less time|as fast)/,
+    /proposed-readahead: on.* (less time|as fast)/,
+    /proposed-readahead: on.* (more time|as long)/,
   ];
   await link({ view: "tour" });
   for (const [i, { title, pane }] of trap.STEPS.entries()) {

@@ -39,6 +39,7 @@ import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
+import io.faultline.study.output.CsvText;
 import io.faultline.study.output.Document;
 import io.faultline.study.output.Json;
 import io.faultline.study.output.ResultDirectory;
@@ -253,8 +254,12 @@ public final class CompareCommand implements Callable<Integer> {
       }
     }
     return byWorkload
-        ? printByWorkload(result, !several || all, directory, commandLine)
+        ? printByWorkload(result, divisor(sizing), !several || all, directory, commandLine)
         : printByMetric(result, sizing, directory, commandLine);
+  }
+
+  private static int divisor(@Nullable Sizing sizing) {
+    return sizing == null ? 1 : sizing.scale();
   }
 
   private boolean isOneScreen() {
@@ -277,14 +282,17 @@ public final class CompareCommand implements Callable<Integer> {
   /** Prints one table of base against patched. */
   private int printByWorkload(
       ComparisonResult result,
+      int divisor,
       boolean counters,
       @Nullable ResultDirectory directory,
       CommandLine commandLine) {
     PatchTable table = result.table(counters, Invocation.words(commandLine), Version.number());
     Terminal terminal = Terminal.here();
+    String text =
+        isOneScreen() ? TableFormat.screen(table, terminal) : format.render(table, terminal);
     print(
         commandLine,
-        isOneScreen() ? TableFormat.screen(table, terminal) : format.render(table, terminal));
+        format == TableFormat.CSV ? CsvText.withScale(text, LongTable.SCALE, divisor) : text);
     if (format == TableFormat.CSV) {
       result.warnings().forEach(Progress.listener(commandLine.getErr())::tell);
       result.idleSettings().forEach(Progress.listener(commandLine.getErr())::tell);
@@ -295,7 +303,7 @@ public final class CompareCommand implements Callable<Integer> {
         files.put(each.file(), each.render(table, Terminal.UNBOUNDED));
       }
       files.put(RUNS, PatchCsv.runs(result));
-      save(files, () -> ComparisonPage.of(result, table), directory, result, commandLine);
+      save(files, () -> ComparisonPage.of(result, table), directory, result, divisor, commandLine);
     }
     return FailedRuns.told(result.workloads(), commandLine.getErr())
         ? CommandLine.ExitCode.SOFTWARE
@@ -307,6 +315,7 @@ public final class CompareCommand implements Callable<Integer> {
       Supplier<String> page,
       ResultDirectory directory,
       ComparisonResult result,
+      int divisor,
       CommandLine commandLine) {
     Consumer<String> tell = Progress.listener(commandLine.getErr())::tell;
     if (directory.hasForeign(ComparisonPage.FILE)) {
@@ -314,7 +323,7 @@ public final class CompareCommand implements Callable<Integer> {
     } else {
       files.put(ComparisonPage.FILE, page.get());
     }
-    LongTable.writeWith(files, directory, result, tell);
+    LongTable.writeWith(files, directory, result, divisor, tell);
   }
 
   private static void print(CommandLine commandLine, String text) {
@@ -357,7 +366,13 @@ public final class CompareCommand implements Callable<Integer> {
         shown.get(i).svg().ifPresent(svg -> files.put(name, svg));
       }
       Document page = document.and(new Block.Command(Invocation.words(commandLine)));
-      save(files, () -> ComparisonPage.of(result, page), directory, result, commandLine);
+      save(
+          files,
+          () -> ComparisonPage.of(result, page),
+          directory,
+          result,
+          divisor(sizing),
+          commandLine);
     }
     return FailedRuns.told(measurement, commandLine.getErr())
         ? CommandLine.ExitCode.SOFTWARE

@@ -162,7 +162,7 @@ public final class CurveCommand implements Callable<Integer> {
     printing.print(result.json(), result.text(Terminal.here()));
     if (directory != null) {
       Map<String, String> files = result.files();
-      LongTable.writeWith(files, directory, result.runs(), tell);
+      LongTable.writeWith(files, directory, result.runs(), result.scale(), tell);
       if (!files.containsKey(CurveResult.CHART)) {
         tell.accept(CurveResult.CHART + " was not written because Java found no fonts");
       }

@@ -9,6 +9,9 @@ import io.faultline.study.compare.Compared;
 import io.faultline.study.compare.ComparedTables;
 import io.faultline.study.compare.ComparisonPage;
 import io.faultline.study.compare.ComparisonResult;
+import io.faultline.study.compare.Difference;
+import io.faultline.study.compare.IdleSettings;
+import io.faultline.study.compare.MachineRepeats;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.MetricsReduction;
 import io.faultline.study.compare.Sampling;
@@ -35,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,6 +75,7 @@ final class Jobs {
       List<Cure> cures) {}
 
   private static final int SEEDS = 5;
+  private static final String WHOLE_RUN = "virtualNanos";
   private static final List<String> COMPARED =
       List.of(
           "slowest",
@@ -82,7 +87,7 @@ final class Jobs {
           "ledger.crossTalk",
           "collapsed",
           "pressure",
-          "virtualNanos");
+          WHOLE_RUN);
 
   private static final Predicate<String> TASK_TIME =
       Metrics.meantBy(List.of("tasks.*.virtualNanos"));
@@ -190,14 +195,35 @@ final class Jobs {
    * of the tasks that both have.
    */
   static Job chance(Choice one, Choice other, ResultCache cache) {
-    return progress ->
-        compared(checkedWithNoise(measure(one, other, cache)).workloads().get(0)).metrics();
+    return progress -> compared(measure(one, other, List.of(), cache).workloads().get(0)).metrics();
+  }
+
+  /** The verdict on the time of the run or of a task, and its {@link Difference#predicate}. */
+  record Verdict(boolean counts, String words) {}
+
+  /** What {@link #chance} gives, with a verdict by the name of each time, and further sentences. */
+  record Versus(List<Compared.Metric> metrics, Map<String, Verdict> verdicts, List<String> notes) {}
+
+  /** The tasks are corrected for their number, because the page names the one that changes most. */
+  static Job versus(Choice one, Choice other, ResultCache cache) {
+    return progress -> {
+      WorkloadRuns runs = measure(one, other, List.of(WHOLE_RUN), cache).workloads().get(0);
+      List<Compared.Metric> metrics = compared(runs).metrics();
+      Function<String, Difference> of = name -> Difference.of(runs.side(0), runs.side(1), name);
+      List<Difference> ofTasks =
+          metrics.stream().map(Compared.Metric::name).filter(TASK_TIME).map(of).toList();
+      Map<String, Verdict> verdicts = new TreeMap<>();
+      Stream.concat(Stream.of(of.apply(WHOLE_RUN)), Difference.corrected(ofTasks).stream())
+          .forEach(
+              each -> verdicts.put(each.metric(), new Verdict(each.counts(), each.predicate())));
+      return new Versus(metrics, verdicts, IdleSettings.withoutEffect(runs));
+    };
   }
 
   /** The same comparison as {@code comparison.html}. */
   static Job comparison(Choice one, Choice other, ResultCache cache) {
     return progress -> {
-      ComparisonResult result = checkedWithNoise(measure(one, other, cache));
+      ComparisonResult result = measure(one, other, List.of(), cache);
       WorkloadRuns runs = result.workloads().get(0);
       List<Block> blocks =
           new ArrayList<>(
@@ -211,15 +237,6 @@ final class Jobs {
       blocks.set(0, Block.Section.of(blocks.get(0), commands));
       return ComparisonPage.of(result, new Document(blocks));
     };
-  }
-
-  private static ComparisonResult checkedWithNoise(WorkloadRuns runs) {
-    try {
-      return new ComparisonResult(List.of(runs), 0, List.of()).checkedWithNoise(Runner.within(1));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("the comparison was interrupted", e);
-    }
   }
 
   private static Compared compared(WorkloadRuns runs) {
@@ -236,18 +253,24 @@ final class Jobs {
     return compared;
   }
 
-  private static WorkloadRuns measure(Choice one, Choice other, ResultCache cache) {
+  /** The first of the {@code metrics}, or else the usual time, is repeated on other machines. */
+  private static ComparisonResult measure(
+      Choice one, Choice other, List<String> metrics, ResultCache cache) {
     List<Combination> combinations =
         List.of(
             new Combination(Map.of("run", "A"), one.experiment()),
             new Combination(Map.of("run", "B"), other.experiment()));
     try (cache) {
-      return WorkloadRuns.measure(
-          combinations,
-          new Sampling(SEEDS, 1),
-          Runner.within(1).caching(cache),
-          MetricsReduction.reading(
-              TASK_TIME.or(COMPARED::contains).or(ComparisonPage::needs), false));
+      Runner runner = Runner.within(1).caching(cache);
+      WorkloadRuns runs =
+          WorkloadRuns.measure(
+              combinations,
+              new Sampling(SEEDS, 1),
+              runner,
+              MetricsReduction.reading(
+                  TASK_TIME.or(COMPARED::contains).or(ComparisonPage::needs), false));
+      return new MachineRepeats(runner, MachineRepeats.STEPS)
+          .addedTo(new ComparisonResult(List.of(runs), 0, metrics).checkedWithNoise(runner));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the comparison was interrupted", e);

@@ -120,6 +120,8 @@ record Routes(
           events(Jobs.faults(choice(query, ""), FaultParameters.query(query::get)));
       case "/api/chance" ->
           events(Jobs.chance(choice(query, ""), choice(query, "b."), caches.get()));
+      case "/api/versus" ->
+          events(Jobs.versus(choice(query, ""), choice(query, "b."), caches.get()));
       case "/api/bisect" -> json(Bisectable.of(choice(query, ""), choice(query, "b.")));
       case "/api/comparison" ->
           events(Jobs.comparison(choice(query, ""), choice(query, "b."), caches.get()));

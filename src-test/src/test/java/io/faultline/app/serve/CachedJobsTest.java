@@ -3,6 +3,8 @@ package io.faultline.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.compare.Compared;
+import io.faultline.study.output.Json;
 import io.faultline.study.runs.ResultCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +29,32 @@ class CachedJobsTest {
   void aComparisonIsReused() {
     checkReuse(
         cache -> Jobs.comparison(ONE, new Choice(SMALL.set("vm.page-cluster=0"), ""), cache));
+  }
+
+  @Test
+  void aChangeOnAMachineWithoutRecordingsIsRepeatedOnOthers() {
+    ExperimentReader server =
+        ExperimentReader.text(
+            "server",
+            """
+          kernel = "6.12"
+          machine { cpus = 16, memory = 64MiB, cpu.model = server }
+          devices.d.model = nvme
+          swap.a { device = d, size = 16MiB }
+          processes.p { vmas.v.pages = 256, tasks.t { vma = v, pattern = sequential } }
+          """);
+    Choice a = new Choice(server, "");
+    Choice b = new Choice(server.set("vm.page-cluster=0"), "");
+
+    String repeated = "nearest recorded machine";
+    assertThat(Jobs.comparison(a, b, ResultCache.NONE).run(progress -> {}))
+        .asString()
+        .contains(repeated);
+    Jobs.Versus versus = (Jobs.Versus) Jobs.versus(a, b, ResultCache.NONE).run(progress -> {});
+    assertThat(versus.metrics())
+        .filteredOn(metric -> Json.text(metric).contains(repeated))
+        .extracting(Compared.Metric::name)
+        .containsExactly("virtualNanos");
   }
 
   @Test

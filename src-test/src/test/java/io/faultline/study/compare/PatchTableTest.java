@@ -150,7 +150,7 @@ class PatchTableTest {
     assertThat(table.rows()).noneMatch(Row::regression);
     assertThat(text(table, TableFormat.TABLE))
         .startsWith(
-            "Patched: 0 faster, 0 slower, 1 unchanged, 2 inconclusive of 3 workloads. Its largest inconclusive loss is on loss (+100.0 %).\n");
+            "Patched: 0 faster, 0 slower, 0 unchanged, 2 inconclusive, 1 undecided of 3 workloads. Its largest inconclusive loss is on loss (+100.0 %).\n");
   }
 
   @ParameterizedTest

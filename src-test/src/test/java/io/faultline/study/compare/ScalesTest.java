@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +112,39 @@ class ScalesTest {
     assertThat(scaled.at("/scale/points/0/confirmation").doubleValue())
         .isEqualTo(full.at(first).doubleValue());
     assertThat(scaled.at("/scale/error").doubleValue()).isPositive();
+  }
+
+  @Tag("integration")
+  @Test
+  void theCsvFilesNameTheScale() throws IOException {
+    String compare = "compare " + directory.resolve("small.conf") + " --seeds 2 ";
+    String patched = compare + "--patched vm.page-cluster=0 --format csv";
+    curve("--scale 4 --out " + directory.resolve("curve"));
+    typed(
+        (compare + "--vary vm.page-cluster=0,3 --scale 4 --out " + directory.resolve("vary"))
+            .split(" ", -1));
+    Typed table =
+        typed((patched + " --scale 4 --out " + directory.resolve("patch")).split(" ", -1));
+
+    for (String file :
+        List.of(
+            "curve/curve", "curve/long", "vary/runs", "vary/long", "patch/table", "patch/runs")) {
+      List<String> lines = Files.readAllLines(directory.resolve(file + ".csv"));
+      assertThat(lines.get(0)).as(file).endsWith(",run.scale").containsOnlyOnce("run.scale");
+      assertThat(lines.stream().skip(1)).as(file).isNotEmpty().allMatch(row -> row.endsWith(",4"));
+    }
+    assertThat(directory.resolve("patch/table.csv")).hasContent(table.out());
+    assertThat(typed(patched.split(" ", -1)).out()).contains("pswpin").doesNotContain("run.scale");
+  }
+
+  @Test
+  void theMessageOfAKillNamesTheScale() {
+    Reading killed = Reading.stored(1, "fifo", Map.of(), "out of memory at 1 MiB");
+
+    assertThat(Extrapolation.toFullSize(killed, 1)).isEqualTo(killed);
+    assertThat(Extrapolation.toFullSize(killed, 8))
+        .extracting(Reading::killed, Reading::failure)
+        .containsExactly(true, "out of memory at 1 MiB; the run was emulated at 1/8 of the size");
   }
 
   @Test

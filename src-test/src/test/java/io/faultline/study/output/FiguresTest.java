@@ -21,4 +21,11 @@ class FiguresTest {
     assertThat(Figures.percent(0, 0)).isEqualTo("-");
     assertThat(Figures.rate(5, 0)).isEqualTo("-");
   }
+
+  @Test
+  void zeroHasNoMinusSign() {
+    assertThat(Figures.change(-0.0004)).isEqualTo("0.0 %");
+    assertThat(Figures.wholePercent(-0.004)).isEqualTo("0 %");
+    assertThat(Figures.change(-0.0006)).isEqualTo("-0.1 %");
+  }
 }

@@ -27,7 +27,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A comparison of one workload on one screen: who gains and who loses, a table, and the grade. */
 public final class ComparedScreen {
@@ -371,7 +370,7 @@ public final class ComparedScreen {
         if (intervals) {
           cells.add(change == null ? "" : ComparedTables.certainty(change));
         }
-        cells.add(verdict(column.result()));
+        cells.add(verdict(column));
       }
       table.row(cells.toArray());
     }
@@ -388,7 +387,7 @@ public final class ComparedScreen {
         Column column = line.metric.combinations().get(side);
         Change change = column.difference();
         if (change == null) {
-          cells.add(verdict(column.result()));
+          cells.add(verdict(column));
         } else {
           String size =
               change.relative() == null
@@ -433,8 +432,15 @@ public final class ComparedScreen {
     return settings.isEmpty() ? "mean" : Failures.oneLine(String.join(", ", settings.values()));
   }
 
-  private static String verdict(@Nullable Result result) {
-    return result == null ? "" : result.shown();
+  private static String verdict(Column column) {
+    Result result = column.result();
+    Change change = column.difference();
+    if (result == null) {
+      return "";
+    }
+    return change == null
+        ? result.shown()
+        : result.shown(change.deterministic(), change.low(), change.high());
   }
 
   private static DoubleFunction<String> printed(Metric metric) {

@@ -61,6 +61,11 @@ public final class CurveResult {
     return runs;
   }
 
+  /** The divisor of the size at which the points were emulated. */
+  public int scale() {
+    return sizing != null ? sizing.scale() : error == null ? 1 : error.search();
+  }
+
   /** The object that is written as JSON. */
   public Object json() {
     Object values = memory == null ? curve : memory;

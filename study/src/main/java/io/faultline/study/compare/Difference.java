@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.actors.machine.Absence;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.Rule;
+import io.faultline.study.output.ChangeText;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +48,16 @@ public record Difference(
     /** The word for a reader. */
     public String shown() {
       return this == WITHIN_MODEL_ERROR ? "too small" : toString();
+    }
+
+    /**
+     * The same, but a small change is only called unchanged if its interval excludes a large one.
+     */
+    String shown(boolean deterministic, @Nullable Double low, @Nullable Double high) {
+      boolean narrow =
+          deterministic
+              || (low != null && high != null && Math.max(-low, high) <= Rule.MODEL_ERROR);
+      return this == UNCHANGED && !narrow ? "undecided" : shown();
     }
 
     /** Why a difference that is not chance has this result, and does not count. */
@@ -122,6 +134,16 @@ public record Difference(
       return Result.WITHIN_LOCK_ERROR;
     }
     return effect.isWithinModelError() ? Result.WITHIN_MODEL_ERROR : Result.INCONCLUSIVE;
+  }
+
+  /** For a time: what the other side does, such as {@code takes 12.5 % more time}. */
+  public String predicate() {
+    if (counts()) {
+      return ChangeText.predicate(1 + effect.change());
+    }
+    return effect.isBeyondChance()
+        ? "has a change in time that is " + result().doubt()
+        : "has no significant change in time";
   }
 
   /** Whether the other side has a loss that counts, or is the only one with a kill. */

@@ -44,6 +44,11 @@ public final class Extrapolation {
   public static Reading toFullSize(Reading run, int divisor) {
     Map<String, Double> figures = new LinkedHashMap<>(run.figures());
     figures.replaceAll((name, value) -> grows(name) ? value * divisor : value);
-    return run.with(figures);
+    String failure = run.failure();
+    // The message of a kill quotes the sizes of the copy.
+    return divisor > 1 && run.killed() && failure != null
+        ? run.failing(run.ending(), failure + "; the run was emulated " + Scales.inWords(divisor))
+            .with(figures)
+        : run.with(figures);
   }
 }

@@ -71,13 +71,24 @@ public final class IdleSettings {
   public static List<String> notes(List<WorkloadRuns> workloads, List<String> metrics) {
     IdleSettings idle = new IdleSettings(workloads, metrics);
     List<String> notes = new ArrayList<>(idle.heuristics());
-    for (String axis : axes(idle.cells)) {
+    notes.addAll(idle.withoutEffect(workloads.get(0).sides().size()));
+    return notes.stream().map(Failures::oneLine).toList();
+  }
+
+  /** Only the notes on identical runs. */
+  public static List<String> withoutEffect(WorkloadRuns workload) {
+    return new IdleSettings(List.of(workload), List.of()).withoutEffect(workload.sides().size());
+  }
+
+  private List<String> withoutEffect(int sides) {
+    List<String> notes = new ArrayList<>();
+    for (String axis : axes(cells)) {
       if (!axis.equals(WORKLOAD)) {
-        notes.addAll(idle.along(axis));
+        notes.addAll(along(axis));
       }
     }
-    notes.addAll(idle.besideBase(workloads.get(0).sides().size()));
-    return notes.stream().map(Failures::oneLine).toList();
+    notes.addAll(besideBase(sides));
+    return notes;
   }
 
   private static @Nullable Long result(Side side, List<String> metrics) {

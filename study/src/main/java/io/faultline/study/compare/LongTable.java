@@ -12,16 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The table with one row for each run and metric, which comparisons, curves and sweeps write. */
 public final class LongTable {
 
   public static final String FILE = "long.csv";
+
+  /** The last column of each table of a scaled study. */
+  public static final String SCALE = "run.scale";
 
   private static final List<String> COLUMNS =
       List.of("workload", "settings", "seed", "metric", "unit", "value", "interleaving");
@@ -35,20 +40,31 @@ public final class LongTable {
     this.out = out;
   }
 
-  /** Writes the files of a comparison or a curve together with the table of its runs. */
+  /**
+   * Writes the files of a comparison or a curve together with the table of its runs.
+   *
+   * @param scale the divisor of the size, which each CSV file names unless it is 1
+   */
   public static void writeWith(
       Map<String, String> files,
       ResultDirectory directory,
       ComparisonResult result,
+      int scale,
       Consumer<String> tell) {
+    Map<String, String> further = scale == 1 ? Map.of() : Map.of(SCALE, String.valueOf(scale));
     List<String> axes =
-        result.workloads().get(0).sides().stream()
-            .flatMap(side -> side.settings().keySet().stream())
+        Stream.concat(
+                result.workloads().get(0).sides().stream()
+                    .flatMap(side -> side.settings().keySet().stream()),
+                further.keySet().stream())
             .distinct()
             .toList();
+    Map<String, String> marked = new LinkedHashMap<>(files);
+    marked.replaceAll(
+        (name, text) -> name.endsWith(".csv") ? CsvText.withScale(text, SCALE, scale) : text);
     try (Replacement results = directory.replacement()) {
-      results.add(files);
-      addTo(results, axes, table -> table.add(result), tell);
+      results.add(marked);
+      addTo(results, axes, table -> table.add(result, further), tell);
       results.commit(tell);
     }
   }
@@ -82,7 +98,7 @@ public final class LongTable {
   }
 
   /** Adds the runs of a comparison. A time series is included only if it was asked for. */
-  private void add(ComparisonResult result) {
+  private void add(ComparisonResult result, Map<String, String> further) {
     Predicate<String> wanted =
         Metrics.meantBy(result.metrics()).or(metric -> !Metrics.isOfTimeSeries(metric));
     for (WorkloadRuns workload : result.workloads()) {
@@ -92,7 +108,7 @@ public final class LongTable {
               ? workload.experimentName(result.baseline())
               : workload.name();
       for (WorkloadRuns.Side side : workload.sides()) {
-        side.runs().forEach(run -> add(name, side.settings(), run.only(wanted)));
+        side.runs().forEach(run -> add(name, side.settings(), run.only(wanted), further));
       }
     }
   }

@@ -60,7 +60,7 @@ public final class MachineRepeats {
   }
 
   /** The same result, with repeats for each change of the main metric that needs them. */
-  ComparisonResult addedTo(ComparisonResult result) throws InterruptedException {
+  public ComparisonResult addedTo(ComparisonResult result) throws InterruptedException {
     List<WorkloadRuns> workloads = new ArrayList<>();
     for (WorkloadRuns workload : result.workloads()) {
       String metric = result.mainMetric(workload);

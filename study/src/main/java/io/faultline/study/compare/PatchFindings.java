@@ -83,7 +83,7 @@ final class PatchFindings {
   private static String single(Row row) {
     if (!row.note().isEmpty()
         || List.of(Result.UNCHANGED, Result.TOO_FEW_SEEDS).contains(row.result())) {
-      return row.result() + " on " + row.workload() + ".";
+      return row.shown() + " on " + row.workload() + ".";
     }
     if (!row.significant() && !row.deterministic()) {
       return "no significant difference on " + row.workload() + ".";
@@ -97,12 +97,12 @@ final class PatchFindings {
 
   private static String counts(List<Row> rows) {
     Direction direction = Direction.of(rows.get(0).metric());
-    Map<Result, Integer> counts = new LinkedHashMap<>();
+    Map<String, Integer> counts = new LinkedHashMap<>();
     List.of(direction.gain(), direction.loss(), Result.UNCHANGED)
-        .forEach(result -> counts.put(result, 0));
-    rows.forEach(row -> counts.merge(row.result(), 1, Integer::sum));
+        .forEach(result -> counts.put(result.shown(), 0));
+    rows.forEach(row -> counts.merge(row.shown(), 1, Integer::sum));
     return counts.entrySet().stream()
-            .map(count -> count.getValue() + " " + count.getKey().shown())
+            .map(count -> count.getValue() + " " + count.getKey())
             .collect(Collectors.joining(", "))
         + " of "
         + rows.size()

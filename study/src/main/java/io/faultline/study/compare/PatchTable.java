@@ -92,6 +92,11 @@ public record PatchTable(
       List<Double> changes,
       @Nullable Grade grade) {
 
+    /** The verdict for a reader. */
+    String shown() {
+      return result.shown(deterministic, low, high);
+    }
+
     static Row of(String workload, int variant, String measure, Difference difference) {
       Effect effect = difference.effect();
       String metric = difference.metric();

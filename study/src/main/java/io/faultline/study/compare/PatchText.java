@@ -204,7 +204,7 @@ final class PatchText {
 
   private static String result(Row row) {
     return !row.regression()
-        ? row.result().shown()
-        : row.note().isEmpty() ? "REGRESSION" : row.result().shown().toUpperCase(Locale.ROOT);
+        ? row.shown()
+        : row.note().isEmpty() ? "REGRESSION" : row.shown().toUpperCase(Locale.ROOT);
   }
 }

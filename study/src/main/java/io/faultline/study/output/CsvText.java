@@ -1,10 +1,14 @@
 package io.faultline.study.output;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
 /** A table in CSV that is being written. */
@@ -81,6 +85,25 @@ public final class CsvText {
   /** The text of which {@link #escaped} made a cell. */
   static String unescaped(String cell) {
     return cell.startsWith("'") && FORMULA.matcher(cell).lookingAt() ? cell.substring(1) : cell;
+  }
+
+  /** A finished table with a last column for the divisor of the size, unless that is 1. */
+  public static String withScale(String table, String column, int divisor) {
+    if (divisor == 1) {
+      return table;
+    }
+    StringBuilder text = new StringBuilder();
+    try (CSVParser rows = CSVParser.parse(table, FORMAT)) {
+      for (CSVRecord row : rows) {
+        text.append(FORMAT.format(row.toList().toArray()));
+        text.append(',')
+            .append(row.getRecordNumber() == 1 ? column : String.valueOf(divisor))
+            .append('\n');
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
   }
 
   /** The table, each line with its end. */

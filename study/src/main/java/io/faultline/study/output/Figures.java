@@ -126,7 +126,9 @@ public final class Figures {
   }
 
   private static String percentage(String format, @Nullable Double share) {
-    return share == null || share.isNaN() ? "-" : String.format(Locale.ROOT, format, 100 * share);
+    return share == null || share.isNaN()
+        ? "-"
+        : String.format(Locale.ROOT, format, 100 * share).replaceFirst("^-(?=[0.]+ )", "");
   }
 
   private static String digits(double value, boolean whole) {
