@@ -69,6 +69,18 @@ class BudgetedStudyTest {
   }
 
   @Test
+  void aScaledGradeStillSaysThatTheFullSizeHasNoRecording() throws IOException {
+    String large = VARY + "--scale 512 --seeds 2 --set machine.memory=8GiB --set swap.a.size=8GiB";
+    String needs = "/metrics/0/combinations/1/difference/grade/needs";
+
+    assertThat(json("compare", large + " --set processes.p.vmas.v.pages=1048576").at(needs))
+        .anyMatch(need -> need.asText().startsWith("Over 2 GiB"));
+    assertThat(json("compare", large).at(needs))
+        .isNotEmpty()
+        .noneMatch(need -> need.asText().startsWith("Over 2 GiB"));
+  }
+
+  @Test
   void aSmallComparisonKeepsItsSizeAndItsValues() throws IOException {
     JsonNode budgeted = json("compare", VARY + "--budget 1m" + SMALL);
 

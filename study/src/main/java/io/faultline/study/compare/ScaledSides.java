@@ -16,12 +16,14 @@ final class ScaledSides {
 
   final int divisor;
   private final ScaledRuns<Reading> runs;
+  private final List<Combination> full;
   private final List<Combination> scaled;
 
   ScaledSides(
       List<Combination> full, int divisor, Runner runner, MetricsReduction<Reading> reading) {
     this.divisor = divisor;
     this.runs = ScaledRuns.of(runner, divisor, reading);
+    this.full = full;
     this.scaled =
         full.stream()
             .map(each -> new Combination(each.values(), runs.scaling().of(each.experiment())))
@@ -46,10 +48,20 @@ final class ScaledSides {
               each.experiment(),
               IntStream.range(0, count).mapToObj(run -> readings.next()).toList(),
               null,
-              divisor == 1 ? Set.of() : Set.of(Unrecorded.SCALED),
+              hidden(full.get(sides.size()).experiment()),
               shareOfLevel));
     }
     return sides;
+  }
+
+  /** The reasons for a lower grade that the scaled experiment does not show. */
+  private Set<Unrecorded> hidden(Experiment experiment) {
+    if (divisor == 1) {
+      return Set.of();
+    }
+    return Unrecorded.divisorIntoMemory(experiment) > 1
+        ? Set.of(Unrecorded.SCALED, Unrecorded.MEMORY)
+        : Set.of(Unrecorded.SCALED);
   }
 
   private List<Experiment> runs(IntPredicate which, Sampling sampling) {
