@@ -132,8 +132,9 @@ class ComparedScreenTest {
     String screen = screen(100, result(List.of(), sides.toArray(Side[]::new)));
 
     assertThat(screen)
-        .startsWith("slowest does not differ from k=v0 by enough to count.")
-        .contains("report.t0 gains", "report.t29 loses", " report.t0 time", " report.t29 time");
+        .startsWith("No setting changes slowest by enough to count, compared with k=v0.")
+        .contains("report.t0 gains", "report.t29 loses", " report.t0 time", " report.t29 time")
+        .contains("24 more metrics differ too.");
     assertThat(screen.lines()).hasSizeLessThan(20);
   }
 
@@ -172,6 +173,22 @@ class ComparedScreenTest {
   private static String patched(Side... sides) {
     return TableFormat.screen(
         result(List.of(), sides).table(false, List.of(), "1"), Terminal.UNBOUNDED);
+  }
+
+  @Test
+  void aRiseFromZeroIsNoMissingValue() {
+    Side[] sides =
+        Stream.of(0.0, 200.0)
+            .map(pages -> side("v" + pages, TRAP, Map.of("slowest", 1e9, "pswpout", pages)))
+            .toArray(Side[]::new);
+
+    assertThat(screen(sides)).containsPattern("pswpout +0 +200 +from 0");
+  }
+
+  @Test
+  void theMarkerIsExplainedOnlyIfARowHasIt() {
+    assertThat(screen(100, result(List.of("slowest"), side("a", 80, 10), side("b", 80, 10))))
+        .doesNotContain("* marks");
   }
 
   @Test

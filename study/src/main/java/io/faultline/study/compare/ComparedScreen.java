@@ -40,6 +40,7 @@ public final class ComparedScreen {
   private static final int MOST_TABLES = 3;
 
   private static final int WIDTH_FOR_INTERVALS = 95;
+  private static final int USUAL_LABEL = 35;
 
   private final ComparisonResult result;
   private final WorkloadRuns runs;
@@ -151,7 +152,11 @@ public final class ComparedScreen {
     List<String> notes = new ArrayList<>();
     if (bySetting) {
       shown.forEach(line -> blocks.add(ComparedTables.brief(line.metric, compared, mixed)));
-      notes.addAll(ComparedTables.marker(variants().size()).lines().toList());
+      if (shown.stream()
+          .flatMap(line -> line.metric.combinations().stream())
+          .anyMatch(ComparedFindings::isStarred)) {
+        notes.addAll(ComparedTables.marker(variants().size()).lines().toList());
+      }
     } else {
       blocks.add(variants().size() > 1 ? columns(shown) : pair(shown, terminal));
       if (orders) {
@@ -160,6 +165,13 @@ public final class ComparedScreen {
       if (variants().size() > 1
           && shown.stream().flatMap(Line::changes).anyMatch(change -> !change.differs())) {
         notes.add("A change in parentheses may be chance, or is too small to count.");
+      }
+      long omitted =
+          lines.stream().filter(line -> line.weight() > 0 && !shown.contains(line)).count();
+      if (omitted > 0) {
+        notes.add(
+            "%s more %s too."
+                .formatted(omitted, omitted == 1 ? "metric differs" : "metrics differ"));
       }
     }
     blocks.add(ComparedTables.outcomes(List.of(shown.get(0).metric)));
@@ -276,8 +288,8 @@ public final class ComparedScreen {
         metric.combinations().stream().anyMatch(each -> each.result() == Result.INCONCLUSIVE);
     return List.of(
         (open
-                ? "The change in %s from %s may be chance."
-                : "%s does not differ from %s by enough to count.")
+                ? "The change in %s may be chance, compared with %s."
+                : "No setting changes %s by enough to count, compared with %s.")
             .formatted(metric.name(), Failures.oneLine(runs.side(result.baseline()).label())));
   }
 
@@ -354,7 +366,8 @@ public final class ComparedScreen {
 
   /** The baseline, and at most one other setting in full. */
   private Block pair(List<Line> shown, Terminal terminal) {
-    boolean intervals = terminal.width() >= WIDTH_FOR_INTERVALS;
+    int labels = shown.stream().mapToInt(line -> line.metric.name().length()).max().orElse(0);
+    boolean intervals = terminal.width() >= WIDTH_FOR_INTERVALS + Math.max(0, labels - USUAL_LABEL);
     TextTable table = newTable();
     for (int side : variants()) {
       table.right(header(side)).right("change");
@@ -366,7 +379,10 @@ public final class ComparedScreen {
         Column column = line.metric.combinations().get(side);
         Change change = column.difference();
         cells.add(mean(column, printed(line.metric)));
-        cells.add(change == null ? "-" : ChangeText.signed(change.relative()));
+        cells.add(
+            change == null
+                ? "-"
+                : change.relative() == null ? "from 0" : ChangeText.signed(change.relative()));
         if (intervals) {
           cells.add(change == null ? "" : ComparedTables.certainty(change));
         }
