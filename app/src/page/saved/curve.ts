@@ -84,7 +84,7 @@ export function curve({
 
   const leads = (saved.leads ?? []).flatMap(({ line, highest, from, to, small, wins, notSignificantAt, grade }) => {
     const open = notSignificantAt.join(", ");
-    const how = `${open && `, in all ${wins} paired runs`}${small ? ", but by less than 1 %" : ""}`;
+    const how = `${open && `, in all ${wins} paired runs`}${small ? ", but by too little to count" : ""}`;
     return [
       `At ${x} = ${from === to ? from : `${from} to ${to}`}, ${spoken(metric)} is ${highest ? "highest" : "lowest"} with “${named(line)}”${how}${gradeSuffix(grade)}.`,
       ...(open ? [`Taken alone, the lead at ${open} is not significant with ${counted(seeds, "seed")}.`] : []),

@@ -62,7 +62,7 @@ class CurveTest {
             """
  slowest is lowest with "b" at x 1 to 2, in all 10 paired runs (not validated).
    Taken alone, the lead at 1 is not significant with 5 seeds.
- slowest is lowest with "b" at x 0, but by less than 1 % (not validated).
+ slowest is lowest with "b" at x 0, but by too little to count (not validated).
  """);
   }
 
@@ -96,7 +96,8 @@ class CurveTest {
     String fast = "38 40 39 35 180 189";
     Curve curve = curve(slow, slow, slow, fast, fast, fast);
     assertThat(text(curve))
-        .startsWith("slowest is lowest with \"b\" at x 0 to 2 (not validated).\n")
+        .startsWith(
+            "slowest is lowest with \"b\" at x 0 to 2, but by too little to count (not validated).\n")
         .contains(TwoOutcomes.TITLE, "191 ms in 2 runs");
     assertThat(curve.lines().get(0).points().get(0).runs()).hasSize(6).contains(190e6);
   }

@@ -58,7 +58,7 @@ public record Curve(
    * @param highest whether it is the highest line; otherwise it is the lowest
    * @param from the label of the first point
    * @param to the label of the last point
-   * @param small whether it leads by less than 1 %
+   * @param small whether the lead is too small to count
    * @param wins the number of paired runs if it wins them all, and otherwise 0
    * @param notSignificantAt the labels of the points at which the test does not confirm the lead
    * @param grade the weakest one against any other line at any of these points

@@ -58,7 +58,7 @@ final class CurveEffects {
     return IntStream.range(0, points).mapToObj(point -> at(base, line, point)).toList();
   }
 
-  /** The ranges in which one line is ahead. Those with a lead of less than 1 % come last. */
+  /** The ranges in which one line is ahead. Those with a lead that is too small come last. */
   List<Curve.Lead> leads() {
     List<Curve.Lead> leads = new ArrayList<>();
     List<Optional<Leader>> leaders = IntStream.range(0, points).mapToObj(this::leader).toList();
@@ -135,7 +135,7 @@ final class CurveEffects {
         return Optional.empty();
       }
       Stream.ofNullable(difference.grade()).forEach(grades::add);
-      large &= difference.effect().isLarge();
+      large &= difference.effect().isLarge() && !difference.effect().isWithinModelError();
       significant &= direction(difference) == ahead;
       unanimous &=
           Arrays.stream(difference.changes()).filter(change -> ahead * change > 0).count()

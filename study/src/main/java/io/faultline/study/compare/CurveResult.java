@@ -74,8 +74,10 @@ public final class CurveResult {
   }
 
   public String text(Terminal terminal) {
+    String sizes = sizing == null ? "" : new Block.Sentences(sizing.sentences()).in(terminal);
+    boolean doubted = sizing != null && !sizing.decided();
     return new Block.Sentences(curve.evidence().warnings()).in(terminal)
-        + (sizing == null ? "" : new Block.Sentences(sizing.sentences()).in(terminal))
+        + (doubted ? sizes : "")
         + (memory == null
             ? new CurveTables(curve).render(terminal)
             : memory.render(terminal) + lacks(program.orElseThrow()))
@@ -84,6 +86,7 @@ public final class CurveResult {
             .collect(Collectors.joining())
         + new Block.Sentences(curve.notes()).in(terminal)
         + (error == null ? "" : "\n" + error.text())
+        + (doubted ? "" : sizes)
         + "\n"
         + (memory == null ? new Block.Sentences(curve.grades()).in(terminal) : "")
         + curve.evidence().block().in(terminal);

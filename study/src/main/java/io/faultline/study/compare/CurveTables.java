@@ -98,7 +98,7 @@ final class CurveTables {
                       lead.from()))
           .append(lead.points() == 1 ? "" : " to " + lead.to())
           .append(significant ? "" : ", in all " + lead.wins() + " paired runs")
-          .append(lead.small() ? ", but by less than 1 %" : "")
+          .append(lead.small() ? ", but by too little to count" : "")
           .append(Grade.suffix(lead.grade()))
           .append(".\n");
       if (!significant) {
