@@ -4,6 +4,7 @@ import io.faultline.study.compare.Sample;
 import io.faultline.study.runs.StudyListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
@@ -102,7 +103,9 @@ final class CauseSearch {
     bisecting = true;
     try (var progress =
         listener.count(
-            "steps of the bisection", steps, () -> step.get().done(runs.getAsDouble()))) {
+            "steps of the bisection",
+            steps,
+            () -> Objects.requireNonNull(step.get()).done(runs.getAsDouble()))) {
       while (high - low > 1) {
         int middle = (low + high) / 2;
         double halfway = (lowShare + highShare) / 2;
@@ -126,7 +129,7 @@ final class CauseSearch {
           low = middle;
           lowShare = share;
         }
-        step.set(new Step(step.get().before() + 1, runs.getAsDouble()));
+        step.set(new Step(Objects.requireNonNull(step.get()).before() + 1, runs.getAsDouble()));
       }
     }
     bisecting = false;
