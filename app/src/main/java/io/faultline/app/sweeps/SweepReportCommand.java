@@ -162,9 +162,11 @@ public final class SweepReportCommand implements Callable<Integer> {
               .idleSettings(metrics.contains(PatchTable.TIME) ? report.metrics() : chosen(report))
               .forEach(Progress.listener(commandLine.getErr())::tell);
         }
-        return format.render(
-            workloads.table(compared(report), Invocation.words(commandLine)).with(evidence),
-            Terminal.here());
+        PatchTable table =
+            workloads.table(compared(report), Invocation.words(commandLine)).with(evidence);
+        return format == TableFormat.CSV
+            ? workloads.csv(table)
+            : format.render(table, Terminal.here());
       }
       if (format != TableFormat.TABLE) {
         throw new ConfigError(

@@ -110,7 +110,9 @@ run.point,readahead.scope,machine.cpus,run.seed,run.interleaving,run.error,slowe
             " global +1 .*baseline.*\n vma +1 .* \\+25.0 %.*\n global +2 .*baseline.*\n vma +2 .* -50.0 %")
         .contains("lower in 1 and clearly higher in 1 of 2 comparisons");
     assertThat(typed("report", sweep, "--along", "readahead.scope=vma", "--format", "csv").out())
-        .contains("cpus=2,readahead.scope=global,slowest,TIME,2000,4000,1,");
+        .contains("cpus=2,readahead.scope=global,slowest,TIME,2000,4000,1,")
+        .contains(",grade,readahead.scope,machine.cpus\n", ",global,1\n")
+        .endsWith(",global,2\n");
     assertThat(typed("report", sweep, "--along", "cpu").err())
         .contains("no such axis; the axes are readahead.scope, machine.cpus");
     assertThat(typed("report", sweep, "--along", "cpus=3").err()).contains("the values are 1, 2");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,32 +17,42 @@ import org.jspecify.annotations.Nullable;
 /** A {@link PatchTable} and its runs as CSV. */
 public final class PatchCsv {
 
+  private static final List<String> COLUMNS =
+      List.of(
+          "workload",
+          "settings",
+          "metric",
+          "unit",
+          "base",
+          "patched",
+          "change",
+          "low",
+          "high",
+          "p",
+          "adjusted_p",
+          "significant",
+          "deterministic",
+          "result",
+          "regression",
+          "note");
+
   private PatchCsv() {}
 
   /** One line for each row of the table. */
   static String table(PatchTable table) {
-    CsvText text =
-        CsvText.stamped(
-            List.of(
-                "workload",
-                "settings",
-                "metric",
-                "unit",
-                "base",
-                "patched",
-                "change",
-                "low",
-                "high",
-                "p",
-                "adjusted_p",
-                "significant",
-                "deterministic",
-                "result",
-                "regression",
-                "note"),
-            List.of("grade"),
-            table.evidence().warnings());
+    return table(table, List.of(), row -> Map.of());
+  }
+
+  /** The same with a last column for each axis of a sweep, of which a row has these values. */
+  public static String table(
+      PatchTable table, List<String> axes, Function<PatchTable.Row, Map<String, String>> values) {
+    List<String> added = new ArrayList<>(List.of("grade"));
+    axes.forEach(axis -> added.add(COLUMNS.contains(axis) ? "settings." + axis : axis));
+    CsvText text = CsvText.stamped(COLUMNS, added, table.evidence().warnings());
     for (PatchTable.Row row : table.rows()) {
+      List<String> last = new ArrayList<>(List.of(Grade.cell(row.grade())));
+      Map<String, String> ofRow = values.apply(row);
+      axes.forEach(axis -> last.add(ofRow.getOrDefault(axis, "")));
       text.row(
           Stream.<Object>of(
                   row.workload(),
@@ -61,7 +72,7 @@ public final class PatchCsv {
                   row.regression(),
                   row.note())
               .toList(),
-          List.of(Grade.cell(row.grade())));
+          last);
     }
     return text.render();
   }

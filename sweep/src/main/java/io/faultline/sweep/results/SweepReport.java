@@ -92,6 +92,10 @@ public final class SweepReport {
     return versions.isEmpty() ? "of an unknown version" : String.join(" and ", versions);
   }
 
+  List<String> axes() {
+    return axes;
+  }
+
   /** Names of the metrics, in the order of their columns. */
   public List<String> metrics() {
     return List.copyOf(metrics);

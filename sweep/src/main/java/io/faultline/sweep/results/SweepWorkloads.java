@@ -3,6 +3,7 @@ package io.faultline.sweep.results;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.Along;
 import io.faultline.study.compare.ComparisonResult;
+import io.faultline.study.compare.PatchCsv;
 import io.faultline.study.compare.PatchTable;
 import io.faultline.study.compare.WorkloadRuns;
 import java.util.ArrayList;
@@ -19,6 +20,11 @@ public final class SweepWorkloads {
   private final Set<Map<String, String>> settings = new LinkedHashSet<>();
   private final Map<String, Map<Map<String, String>, WorkloadRuns.Side>> workloads =
       new LinkedHashMap<>();
+
+  /** The first combination of each workload. */
+  private final Map<String, Map<String, String>> places = new LinkedHashMap<>();
+
+  private final List<String> axes;
   private final String version;
 
   /**
@@ -29,6 +35,7 @@ public final class SweepWorkloads {
    */
   public SweepWorkloads(SweepReport report, String name, @Nullable Along along) {
     Map<String, Integer> columns = report.columns(report.metrics());
+    this.axes = report.axes();
     this.version = report.version();
     if (along != null) {
       settings.add(along.baseline());
@@ -46,6 +53,7 @@ public final class SweepWorkloads {
                 side.keySet().retainAll(Set.of(along.axis()));
               }
               settings.add(side);
+              places.putIfAbsent(workload, values);
               workloads
                   .computeIfAbsent(workload, first -> new LinkedHashMap<>())
                   .put(side, report.side(side, values, rows, columns));
@@ -72,5 +80,18 @@ public final class SweepWorkloads {
                                     side, new WorkloadRuns.Side(side, null, List.of(), null)))
                         .toList())));
     return new ComparisonResult(runs, 0, chosen).table(false, command, version);
+  }
+
+  /** Such a table as CSV, with a column for each axis. */
+  public String csv(PatchTable table) {
+    return PatchCsv.table(
+        table,
+        axes,
+        row -> {
+          Map<String, String> values =
+              new LinkedHashMap<>(places.getOrDefault(row.workload(), Map.of()));
+          values.putAll(table.variants().get(row.variant()));
+          return values;
+        });
   }
 }
