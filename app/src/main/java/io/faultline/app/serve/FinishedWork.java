@@ -84,7 +84,8 @@ record FinishedWork(String kind, Object content) {
       runs.forEach(
           (settings, own) ->
               sides.add(
-                  new WorkloadRuns.Side(settings, null, own, null, coverage.at(settings, models))));
+                  new WorkloadRuns.Side(
+                      settings, null, own, null, coverage.at(stored.values(settings), models))));
       Along along = Along.parse(axis, runs.keySet());
       WorkloadRuns all = new WorkloadRuns("", sides);
       List<String> findings = new ArrayList<>(along.findings(all, metric));

@@ -140,7 +140,7 @@ public final class SweepReportCommand implements Callable<Integer> {
   }
 
   private String text(SweepReport report, Evidence evidence, String name, CommandLine commandLine) {
-    Along along = axis == null ? null : Along.parse(axis, report.combinations().keySet());
+    Along along = axis == null ? null : report.along(axis);
     List<String> mixture = ModelCounts.mixture(report.models());
     if (!mixture.isEmpty()) {
       if (format != TableFormat.TABLE) { // These formats consist of differences.

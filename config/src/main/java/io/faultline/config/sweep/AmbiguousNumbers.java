@@ -41,7 +41,7 @@ final class AmbiguousNumbers {
       new TreeMap<>(range ? object.withoutKey("factor") : object)
           .forEach((name, part) -> check(source, reader, range ? key : key + "." + name, part));
     } else if (value instanceof ConfigList list) {
-      list.forEach(each -> check(source, reader, key, each));
+      list.forEach(each -> check(source, reader, key, NamedValue.value(key, each)));
     } else if (TypingSlip.mayBeThousands(typed(value)) && isRefused(reader, key, typed(value))) {
       throw new ConfigError(
           "%s: %s %s"

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ErrorList;
@@ -299,9 +300,31 @@ public final class SweepReader {
       } else if (!many) {
         found.add(new SweepAxis(name, List.of(written(name, value))));
       } else {
-        found.add(new SweepAxis(name, values(source, name, key + "." + name, value)));
+        found.add(axis(source, name, key + "." + name, value));
       }
     }
+  }
+
+  private static SweepAxis axis(String source, String key, String shown, ConfigValue stated) {
+    if (!(stated instanceof ConfigList list)
+        || list.stream().noneMatch(one -> NamedValue.is(key, one))) {
+      return new SweepAxis(key, values(source, key, shown, stated));
+    }
+    String place = source + ": " + shown;
+    Map<String, String> names = new TreeMap<>();
+    List<ConfigValue> bare = new ArrayList<>();
+    for (ConfigValue one : list) {
+      ConfigValue value = NamedValue.value(key, one);
+      bare.add(value);
+      if (NamedValue.is(key, one)) {
+        names.put(written(key, value), NamedValue.name(place, one));
+      }
+    }
+    SweepAxis axis =
+        new SweepAxis(
+            key, values(source, key, shown, ConfigValueFactory.fromIterable(bare)), names);
+    NamedValue.checkDistinct(place, axis);
+    return axis;
   }
 
   private static List<String> values(String source, String key, String shown, ConfigValue value) {

@@ -46,6 +46,7 @@ public final class SweepSpec {
   private static final int SHOWN_DIGITS = 16;
   private static final String EXPERIMENT_NAME = "experiment-name";
   private static final String BUNDLED = "bundled";
+  private static final String NAMES = "value-names";
 
   private final String name;
   private final ExperimentReader base;
@@ -98,7 +99,8 @@ public final class SweepSpec {
       Config sweep = ConfigFactory.parseString(text);
       List<SweepAxis> axes = new ArrayList<>();
       for (Config axis : sweep.getConfigList("axes")) {
-        axes.add(new SweepAxis(axis.getString("key"), StoredRanges.expand(axis, "values")));
+        String key = axis.getString("key");
+        axes.add(new SweepAxis(key, StoredRanges.expand(axis, "values"), namesIn(sweep, key)));
       }
       Map<String, String> bundled = new LinkedHashMap<>();
       if (sweep.hasPath(BUNDLED)) {
@@ -134,6 +136,28 @@ public final class SweepSpec {
     }
   }
 
+  private static Map<String, String> namesIn(Config sweep, String axis) {
+    Map<String, String> names = new LinkedHashMap<>();
+    if (sweep.hasPath(NAMES) && sweep.getObject(NAMES).get(axis) instanceof ConfigObject stored) {
+      stored.forEach((value, name) -> names.put(value, String.valueOf(name.unwrapped())));
+    }
+    return names;
+  }
+
+  /** The text of a stored sweep, with the names that this one gives to the values of its axes. */
+  public String withNames(String text) {
+    ConfigObject stored = ConfigFactory.parseString(text).root();
+    Map<String, Map<String, String>> names = new LinkedHashMap<>();
+    axes.stream()
+        .filter(axis -> !axis.names().isEmpty())
+        .forEach(axis -> names.put(axis.key(), axis.names()));
+    ConfigObject named =
+        names.isEmpty()
+            ? stored.withoutKey(NAMES)
+            : stored.withValue(NAMES, ConfigValueFactory.fromMap(names));
+    return named.equals(stored) ? text : named.render(ConfigRenderOptions.concise());
+  }
+
   /**
    * What this program means by an experiment: SHA-256 of all keys and their defaults, the first 16
    * hexadecimal digits. Two programs that differ in it make other experiments of one text.
@@ -155,7 +179,7 @@ public final class SweepSpec {
   public String text() {
     Map<String, Object> sweep = fields();
     sweep.put(BUNDLED, bundled);
-    return withRanges(ConfigValueFactory.fromMap(sweep).toConfig());
+    return withNames(withRanges(ConfigValueFactory.fromMap(sweep).toConfig()));
   }
 
   /**

@@ -464,4 +464,24 @@ class SweepCommandTest {
         .doesNotContain("Another build");
     assertThat(typed("report", out.toString()).err()).doesNotContain("Another build");
   }
+
+  @Test
+  void aValueIsReportedByItsNameWhichCanChangeWithoutARun() throws IOException {
+    String axes = "seeds = 2, axes.readahead = [vma, %s]";
+    Path out = directory.resolve("out");
+    run(sweep("s", axes.formatted("cluster")), out);
+    String runs = Files.readString(out.resolve("runs.jsonl"));
+    String bare = typed("report", out.toString(), "--along", "readahead=cluster").out();
+
+    run(sweep("s", axes.formatted("{ name = \"a=b, c\", value = cluster }")), out);
+
+    assertThat(out.resolve("runs.jsonl")).hasContent(runs);
+    assertThat(csv(out).get(0)).contains("readahead,run.seed,run.interleaving,run.name.readahead,");
+    assertThat(csv(out).get(3)).startsWith("2,cluster,").contains(",fifo,\"a=b, c\",");
+    assertThat(out.resolve("long.csv")).content().contains(",run.name.readahead\n", "a=b, c");
+    for (String base : List.of("a=b, c", "cluster")) {
+      assertThat(typed("report", out.toString(), "--along", "readahead=" + base).out())
+          .isEqualToIgnoringWhitespace(bare.replace("cluster", "a=b, c"));
+    }
+  }
 }

@@ -182,4 +182,38 @@ class SweepReaderTest {
         .isInstanceOf(ConfigError.class)
         .hasMessageContaining("has a range of -");
   }
+
+  @Test
+  void theNameOfAValueIsStoredButDoesNotDefineTheSweep() throws IOException {
+    String axes = "axes { readahead = [%s, vma], kernel = [%s, 6.12] }";
+    SweepSpec bare = sweep("experiment = mixed", axes.formatted("{ scope = task }", "6.10"));
+    SweepSpec named =
+        sweep(
+            "experiment = mixed",
+            axes.formatted(
+                "{ name = \"per \\\"thread\\\", é\", value { scope = task } }",
+                "{ name = 1.10, value = 6.10 }"));
+
+    assertThat(named.definition()).isEqualTo(bare.definition());
+    assertThat(SweepSpec.parse(named.text()).axes())
+        .flatMap(axis -> axis.values().stream().map(axis::shown).toList())
+        .containsExactly("1.10", "6.12", "per \"thread\", é", "vma");
+    assertThat(bare.withNames(named.text())).isEqualTo(bare.text());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{ name = a, value = vma }, { name = a, value = cluster } | a would mean two values",
+        "{ name = vma, value = cluster }, vma | vma would mean two values",
+        "{ name = a, value = vma }, vma | has the same value twice",
+        "{ name = a, scope = task } | write a named value as { name = \"a\", value = ... }",
+        "{ name = \" \", value = vma } | must be one line of text"
+      })
+  void aNameThatIsIncompleteOrAmbiguousIsRefused(String values, String message) {
+    assertThatThrownBy(() -> sweep("experiment = mixed", "axes.readahead = [" + values + "]"))
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContainingAll("axes.readahead", message);
+  }
 }

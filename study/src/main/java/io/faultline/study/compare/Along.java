@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 
@@ -35,6 +36,16 @@ public record Along(String axis, String base) {
    * @throws ConfigError if the combinations cannot be compared in that way
    */
   public static Along parse(String typed, Collection<Map<String, String>> combinations) {
+    return parse(typed, combinations, (axis, value) -> value);
+  }
+
+  /**
+   * Reads the option for combinations that have the names of values.
+   *
+   * @param named gives the name for an axis and a typed base
+   */
+  public static Along parse(
+      String typed, Collection<Map<String, String>> combinations, BinaryOperator<String> named) {
     String[] parts = typed.split("=", 2);
     String name = parts[0].strip();
     List<String> axes =
@@ -61,7 +72,7 @@ public record Along(String axis, String base) {
     String axis = meant.get(0);
     List<String> values =
         combinations.stream().map(each -> each.getOrDefault(axis, "")).distinct().toList();
-    String base = parts.length == 1 ? values.get(0) : parts[1].strip();
+    String base = parts.length == 1 ? values.get(0) : named.apply(axis, parts[1].strip());
     if (values.size() < 2) {
       throw refused(typed, "this axis has only one value, so there is nothing to compare");
     }

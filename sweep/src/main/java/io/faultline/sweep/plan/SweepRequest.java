@@ -147,9 +147,9 @@ public final class SweepRequest {
       version = plan.version();
       notices.add(Version.resultsMayDiffer("sweep", version) + REMEDY);
     }
+    String text = current == null ? plan.text() : current.withNames(plan.text());
     return Optional.of(
-        new Choice(
-            new SweepPlan(plan.id(), plan.name(), version, plan.points(), plan.text()), notices));
+        new Choice(new SweepPlan(plan.id(), plan.name(), version, plan.points(), text), notices));
   }
 
   /** The model that started a sweep, which its ID depends on; 0 if no release gives that ID. */

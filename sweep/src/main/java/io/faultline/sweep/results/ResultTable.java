@@ -42,6 +42,9 @@ public final class ResultTable implements AutoCloseable {
   /** The number of the model. Releases up to 0.3.0 lack this column. */
   public static final String RESULTS = "run.results";
 
+  /** With the key of an axis, the column that has the names of its values. */
+  static final String NAME = "run.name.";
+
   private static final CSVFormat CSV = CSVFormat.RFC4180.builder().setRecordSeparator('\n').get();
 
   private final SweepPlan plan;
@@ -133,6 +136,11 @@ public final class ResultTable implements AutoCloseable {
     }
     columns.put("run.seed", seed());
     columns.put("run.interleaving", interleaving());
+    for (int i = 0; i < spec.axes().size(); i++) {
+      if (!spec.axes().get(i).names().isEmpty()) {
+        columns.put(NAME + spec.axes().get(i).key(), names(i));
+      }
+    }
     columns.put(VERSION, Column.of(ColumnType.STRING, run -> run.maker().version()));
     columns.put("run.kernel", Column.text(PointRow::kernel));
     columns.put("run.sweep", Column.of(ColumnType.STRING, run -> plan.id()));
@@ -190,6 +198,11 @@ public final class ResultTable implements AutoCloseable {
   private Column axis(int index) {
     ColumnType type = type(spec.axes().get(index));
     return Column.of(type, run -> type.parse(SweepAxis.plain(run.point().values().get(index))));
+  }
+
+  private Column names(int index) {
+    SweepAxis axis = spec.axes().get(index);
+    return Column.of(ColumnType.STRING, run -> axis.shown(run.point().values().get(index)));
   }
 
   private static ColumnType type(SweepAxis axis) {

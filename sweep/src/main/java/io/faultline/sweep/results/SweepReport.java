@@ -125,6 +125,11 @@ public final class SweepReport {
     return byValues;
   }
 
+  /** Reads the option {@code --along}, whose base may be a value or its name. */
+  public Along along(String typed) {
+    return Along.parse(typed, combinations().keySet(), table::name);
+  }
+
   /** The notes of {@link IdleSettings} with which the report on some metrics opens. */
   public List<String> idleSettings(List<String> chosen) {
     return IdleSettings.notes(List.of(runs(chosen)), List.of());
@@ -274,6 +279,6 @@ public final class SweepReport {
         null,
         runs.stream().map(run -> run.reading(columns)).toList(),
         null,
-        coverage.at(values, models()));
+        coverage.at(table.values(values), models()));
   }
 }

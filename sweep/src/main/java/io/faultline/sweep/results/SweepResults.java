@@ -27,6 +27,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -236,12 +237,17 @@ public final class SweepResults {
       SweepSpec spec, CsvFile rows, Replacement results, Consumer<String> tell) {
     String experiment = spec.asItIs().name();
     List<String> axes = spec.axes().stream().map(SweepAxis::key).toList();
+    List<String> further = new ArrayList<>(List.of(ResultTable.VERSION, ResultTable.RESULTS));
+    spec.axes().stream()
+        .filter(axis -> !axis.names().isEmpty())
+        .forEach(axis -> further.add(ResultTable.NAME + axis.key()));
     LongTable.addTo(
         results,
-        Stream.concat(axes.stream(), Stream.of(ResultTable.VERSION, ResultTable.RESULTS))
+        Stream.concat(axes.stream(), further.stream())
             .filter(key -> !key.equals(SweepSpec.EXPERIMENT))
             .toList(),
-        table -> rows.forEach(SweepReport.COLUMNS, row -> add(row, axes, experiment, table)),
+        table ->
+            rows.forEach(SweepReport.COLUMNS, row -> add(row, axes, further, experiment, table)),
         tell);
   }
 
@@ -264,18 +270,17 @@ public final class SweepResults {
         error.isEmpty() ? null : error);
   }
 
-  private static void add(CsvFile.Row row, List<String> axes, String experiment, LongTable table) {
+  private static void add(
+      CsvFile.Row row,
+      List<String> axes,
+      List<String> further,
+      String experiment,
+      LongTable table) {
     Map<String, String> settings = new LinkedHashMap<>();
     axes.forEach(axis -> settings.put(axis, row.text(axis)));
     String workload = Objects.requireNonNullElse(settings.remove(SweepSpec.EXPERIMENT), experiment);
-    table.add(
-        workload,
-        settings,
-        reading(row),
-        Map.of(
-            ResultTable.VERSION,
-            row.text(ResultTable.VERSION),
-            ResultTable.RESULTS,
-            row.text(ResultTable.RESULTS)));
+    Map<String, String> cells = new LinkedHashMap<>();
+    further.forEach(column -> cells.put(column, row.text(column)));
+    table.add(workload, settings, reading(row), cells);
   }
 }

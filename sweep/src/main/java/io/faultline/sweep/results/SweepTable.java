@@ -43,7 +43,7 @@ public final class SweepTable {
   private static final String AS_TEXT =
       "restore the table, and import this column as text if you use a spreadsheet";
 
-  /** A run. Its {@code values} are those of the axes. */
+  /** A run. Its {@code values} are those of the axes, or their names if they have any. */
   public static final class Row {
     private final long point;
     private final long line;
@@ -92,6 +92,8 @@ public final class SweepTable {
 
   /** For each axis, the first spelling of each value, or the plan's if it has whole numbers. */
   private final List<Map<String, String>> spellings = new ArrayList<>();
+
+  private final Map<String, ValueNames> names = new HashMap<>();
 
   /** Null if there is none, or if it is not that of these rows. */
   private @Nullable Path statusFile;
@@ -253,7 +255,30 @@ public final class SweepTable {
   private List<String> values(CsvFile.Row row) {
     return combinations.computeIfAbsent(
         columns.axes().stream().map(row::text).toList(),
-        cells -> intact ? cells : spelledAlike(row, cells));
+        cells -> named(row, intact ? cells : spelledAlike(row, cells)));
+  }
+
+  private List<String> named(CsvFile.Row row, List<String> values) {
+    List<String> shown = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      String axis = columns.axes().get(i);
+      shown.add(names(axis).learn(values.get(i), row.text(ResultTable.NAME + axis)));
+    }
+    return List.copyOf(shown);
+  }
+
+  private ValueNames names(String axis) {
+    return names.computeIfAbsent(axis, first -> new ValueNames());
+  }
+
+  /** The value of an axis as its column has it, for one of the {@link Row#values}. */
+  public String value(String axis, String name) {
+    return names(axis).value(name);
+  }
+
+  /** What the {@link Row#values} have for a value of an axis, or for its name. */
+  public String name(String axis, String valueOrName) {
+    return names(axis).name(valueOrName);
   }
 
   private List<String> spelledAlike(CsvFile.Row row, List<String> cells) {
@@ -364,7 +389,7 @@ public final class SweepTable {
     List<String> unrecorded = evidence.unrecordedReleases();
     Set<String> kernels =
         rows.stream()
-            .map(row -> row.values.get(axis))
+            .map(row -> value(KERNEL_AXIS, row.values.get(axis)))
             .collect(Collectors.toCollection(TreeSet::new));
     for (String kernel : kernels) {
       String longer = kernel + "0";
@@ -430,6 +455,13 @@ public final class SweepTable {
 
   public SweepCoverage coverage() {
     return statusFile == null ? SweepCoverage.UNKNOWN : SweepEvidence.coverageIn(statusFile);
+  }
+
+  /** Settings with values instead of their names, as {@link SweepCoverage#at} needs them. */
+  public Map<String, String> values(Map<String, String> named) {
+    Map<String, String> settings = new LinkedHashMap<>(named);
+    settings.replaceAll(this::value);
+    return settings;
   }
 
   /** The {@link ThisBuild#notice} for these runs. */
