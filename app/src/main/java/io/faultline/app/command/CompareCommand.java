@@ -226,6 +226,7 @@ public final class CompareCommand implements Callable<Integer> {
         metric ->
             directory != null
                 && !FolioMetrics.includes(metric)
+                && !Metrics.isOfCause(metric)
                 && !(byWorkload && Metrics.isOfTimeSeries(metric));
     ComparisonResult result;
     Sizing sizing = null;

@@ -100,7 +100,8 @@ public final class LongTable {
   /** Adds the runs of a comparison. A time series is included only if it was asked for. */
   private void add(ComparisonResult result, Map<String, String> further) {
     Predicate<String> wanted =
-        Metrics.meantBy(result.metrics()).or(metric -> !Metrics.isOfTimeSeries(metric));
+        Metrics.meantBy(result.metrics())
+            .or(metric -> !Metrics.isOfTimeSeries(metric) && !Metrics.isOfCause(metric));
     for (WorkloadRuns workload : result.workloads()) {
       // A single workload has the name that a curve and a sweep give it, not its path.
       String name =

@@ -93,6 +93,10 @@ final class MetricCatalog {
     for (String scope : List.of("", "tasks.*.")) {
       all.add(new Metric(scope + "throughput", Quantity.PER_SECOND, Better.HIGHER, true, false, 0));
       all.add(new Metric(scope + "fault-latency", Quantity.NANOS, Better.LOWER, true, false, 0));
+      for (CauseMetrics count : CauseMetrics.values()) {
+        all.add(new Metric(count.in(scope), Quantity.COUNT, Better.NEITHER, false, false, 0));
+        all.whole.add(count.in(scope));
+      }
     }
     all.add(new Metric("hit-ratio", Quantity.SHARE, Better.HIGHER, false, false, 0));
     all.add(new Metric("hugepages.unused.*", Quantity.COUNT, Better.LOWER, false, false, 0));

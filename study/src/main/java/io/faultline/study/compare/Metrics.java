@@ -154,6 +154,7 @@ public final class Metrics {
     figures.keySet().removeIf(LockMetrics::includes);
     OF_LOCKS.forEach(name -> figures.put(name, MachineMetrics.value(name, report)));
     moveToEnd(figures, Metrics::isOfCollapse);
+    CauseMetrics.addTo(figures, report, wanted);
     return figures;
   }
 
@@ -171,6 +172,11 @@ public final class Metrics {
   /** Whether a metric is one point of a time series. A run has thousands of those. */
   public static boolean isOfTimeSeries(String metric) {
     return metric.contains(".inTime.");
+  }
+
+  /** Whether a metric serves to find a {@link LossCause}. It is saved only on request. */
+  public static boolean isOfCause(String metric) {
+    return CauseMetrics.includes(metric);
   }
 
   /** What a metric counts. */

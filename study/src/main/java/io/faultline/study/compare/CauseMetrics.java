@@ -1,0 +1,92 @@
+package io.faultline.study.compare;
+
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.Collapse;
+import io.faultline.actors.observe.LedgerReport;
+import io.faultline.actors.observe.SlotOrder;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The counts from which a {@link LossCause} is derived. A run has them for each task, and as sums
+ * over its foreground tasks. They are not in {@code summary.json}.
+ */
+enum CauseMetrics {
+  /** Major faults. */
+  MISSES("misses"),
+  /** Misses beyond those of a replay on a state of the task's own. Negative if sharing helps. */
+  MISSES_FROM_SHARING("missesFromSharing"),
+  HIDDEN_ADJACENT_MISSES("hiddenAdjacentMisses"),
+  HITS_SPENT_BY_OTHERS("hitsSpentByOthers"),
+  /** Hits that the task spent, and that others had earned. */
+  HITS_BORROWED("hitsBorrowed"),
+  /** Sequential swap-ins that left the previous slot's side, and at most those that missed. */
+  SCATTERED_MISSES("scatteredMisses");
+
+  private static final String SECTION = "causes.";
+
+  private final String word;
+
+  CauseMetrics(String word) {
+    this.word = word;
+  }
+
+  /** Its name in a scope, which is empty or like {@code tasks.p.t.}. */
+  String in(String scope) {
+    return scope + SECTION + word;
+  }
+
+  /** Adds the wanted ones of a run. */
+  static void addTo(Map<String, Double> figures, MachineReport run, Predicate<String> wanted) {
+    List<MachineReport.TaskReport> tasks = run.tasks();
+    for (CauseMetrics metric : values()) {
+      if (wanted.test(metric.in(""))) {
+        figures.put(
+            metric.in(""),
+            IntStream.range(0, tasks.size())
+                .filter(task -> !tasks.get(task).spec().background())
+                .mapToDouble(task -> metric.of(run, task))
+                .sum());
+      }
+      for (int task = 0; task < tasks.size(); task++) {
+        String name = metric.in(Metrics.prefix(tasks.get(task)));
+        if (wanted.test(name)) {
+          figures.put(name, metric.of(run, task));
+        }
+      }
+    }
+  }
+
+  /** Whether a metric is one of these, in any scope. */
+  static boolean includes(String name) {
+    return name.contains(SECTION)
+        && Arrays.stream(values()).anyMatch(metric -> name.endsWith(metric.in("")));
+  }
+
+  /** NaN if a user's heuristic hides it. */
+  private double of(MachineReport run, int index) {
+    MachineReport.TaskReport task = run.tasks().get(index);
+    Collapse collapse = task.collapse();
+    SlotOrder.Counts order = task.slotOrder();
+    LedgerReport ledger = run.ledger();
+    return switch (this) {
+      case MISSES -> task.record().majorFaults();
+      case MISSES_FROM_SHARING ->
+          collapse.isKnown() ? collapse.misses() - collapse.missesAlone() : Double.NaN;
+      case HIDDEN_ADJACENT_MISSES ->
+          collapse.isKnown() ? collapse.hiddenAdjacentMisses() : Double.NaN;
+      case HITS_SPENT_BY_OTHERS ->
+          run.hidesHits()
+              ? Double.NaN
+              : Arrays.stream(ledger.spenders(index))
+                  .filter(spender -> spender != index)
+                  .mapToLong(spender -> ledger.spent(index, spender))
+                  .sum();
+      case HITS_BORROWED -> run.hidesHits() ? Double.NaN : ledger.spentOfOthersBy(index);
+      case SCATTERED_MISSES -> Math.min(order.misses(), order.sequential() - order.adjacent());
+    };
+  }
+}
