@@ -80,7 +80,17 @@ final class MapPanels {
         hasRatio ? null : note(difference, first.name(), second.name()),
         difference.grade(),
         typicalSeed(difference),
-        null);
+        cause(difference));
+  }
+
+  private static @Nullable LossCause cause(Difference difference) {
+    List<Reading> first = difference.base().runs();
+    List<Reading> second = difference.other().runs();
+    return switch (verdict(difference)) {
+      case FIRST_LOSES -> LossCause.of(difference.metric(), first, second).orElse(null);
+      case SECOND_LOSES -> LossCause.of(difference.metric(), second, first).orElse(null);
+      case ALIKE, UNDECIDED, NO_VALUE -> null;
+    };
   }
 
   /** The base divided by the other side; null if a change leaves that without a bound. */

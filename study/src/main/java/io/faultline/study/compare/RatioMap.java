@@ -117,7 +117,7 @@ public record RatioMap(
       @Nullable String note,
       @Nullable Grade grade,
       @Nullable Long typicalSeed,
-      @Nullable String cause) {}
+      @Nullable LossCause cause) {}
 
   /** A side of a cell. The cell at x and y has the corners (x, y) and (x + 1, y + 1). */
   public record Edge(int x1, int y1, int x2, int y2) {}
