@@ -46,6 +46,7 @@ final class Arrangement {
         stated.kubelet().map(this::kubelet),
         stated.init(),
         stated.pushOut(),
+        stated.intersperse(),
         stated.hibernation(),
         stated.usedSwap(),
         stated.zswap(),

@@ -65,6 +65,7 @@ final class CanonicalText {
     experiment.kubelet().ifPresent(kubelet -> kubelet.print(root, experiment));
     root.put("init", experiment.init().word());
     root.flag("push-out", experiment.pushOut());
+    experiment.intersperse().ifPresent(pages -> root.whole(Intersperse.KEY, pages));
     experiment.hibernation().ifPresent(hibernation -> hibernation.print(root.child("hibernation")));
     experiment.usedSwap().ifPresent(used -> used.print(root.child(UsedSwapSpec.KEY)));
     experiment.zswap().ifPresent(zswap -> zswap.print(root.child("zswap")));

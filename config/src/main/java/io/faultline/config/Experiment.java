@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
  * @param kubelet the kubelet; empty for none
  * @param init how the regions are first written
  * @param pushOut whether everything is reclaimed before the measured phase
+ * @param intersperse how many pages of each VMA or object are swapped out in turn before that;
+ *     empty if reclaim alone decides the order
  * @param hibernation the hibernation before the measured phase, in place of the push-out; empty for
  *     none
  * @param usedSwap what earlier swapping has left on the areas; empty if they are fresh
@@ -65,6 +68,7 @@ public record Experiment(
     Optional<KubeletSpec> kubelet,
     Init init,
     boolean pushOut,
+    OptionalInt intersperse,
     Optional<HibernationSpec> hibernation,
     Optional<UsedSwapSpec> usedSwap,
     Optional<ZswapSpec> zswap,
@@ -401,6 +405,7 @@ public record Experiment(
         kubelet,
         init,
         pushOut,
+        intersperse,
         hibernation,
         usedSwap,
         zswap,

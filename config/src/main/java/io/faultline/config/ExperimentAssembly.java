@@ -85,6 +85,7 @@ final class ExperimentAssembly {
             KubeletSpec.read(root, machine),
             Init.read(root, processes, objects),
             root.flag("push-out"),
+            Intersperse.read(root, processes),
             HibernationSpec.read(root, machine),
             UsedSwapSpec.read(root, areas),
             ZswapSpec.read(root, kernel),

@@ -397,6 +397,12 @@ public sealed interface MemoryMessage {
    */
   record PushOut(ActorRef<? super WorkloadMessage.PushedOut> replyTo) implements MemoryMessage {}
 
+  /**
+   * The workload suspends {@code memory.max} and {@code memory.high} of all cgroups, or restores
+   * them.
+   */
+  record SuspendLimits(boolean suspended) implements MemoryMessage {}
+
   /** Memory's own timer for the pause in which a {@link PushOut} lets zswap's writeback finish. */
   record PushOutPaused(ActorRef<? super WorkloadMessage.PushedOut> replyTo)
       implements MemoryMessage {}

@@ -44,6 +44,7 @@ public sealed interface VmaMessage
         VmaMessage.CallGoesOn,
         VmaMessage.GiveBack,
         VmaMessage.PageOut,
+        VmaMessage.PageOutNext,
         VmaMessage.WillNeed,
         VmaMessage.Prefetched,
         VmaMessage.PopulateRead,
@@ -419,6 +420,15 @@ public sealed interface VmaMessage
    * is {@link Zapped}.
    */
   record PageOut(Zap range) implements VmaMessage {}
+
+  /**
+   * The workload has the VMA evict its next pages, as {@link PageOut} does, for the key {@code
+   * intersperse}.
+   *
+   * @param pages the length of the range, which begins at the next page that is in memory
+   * @param replyTo receives {@link Zapped}, or {@link WorkloadMessage.NothingLeft}
+   */
+  record PageOutNext(int pages, ActorRef<WorkloadMessage> replyTo) implements VmaMessage {}
 
   /**
    * A task starts to read a range into the swap cache ({@code MADV_WILLNEED}). The reply is {@link

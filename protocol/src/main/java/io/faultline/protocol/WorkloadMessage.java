@@ -4,7 +4,19 @@ package io.faultline.protocol;
  * Messages to the workload, the actor that takes a machine through the phases of its experiment.
  * The {@linkplain io.faultline.protocol package comment} defines the terms.
  */
-public sealed interface WorkloadMessage {
+public sealed interface WorkloadMessage
+    permits Zapped,
+        WorkloadMessage.Begin,
+        WorkloadMessage.ProcessFinished,
+        WorkloadMessage.SwapoffFinished,
+        WorkloadMessage.ZramRequestsFinished,
+        WorkloadMessage.PushedOut,
+        WorkloadMessage.NothingLeft,
+        WorkloadMessage.ReclaimWritten,
+        WorkloadMessage.ImageFits,
+        WorkloadMessage.LimitsLifted,
+        WorkloadMessage.Forked,
+        WorkloadMessage.Settled {
 
   /** The machine reports that all actors exist. The workload starts the first phase. */
   record Begin() implements WorkloadMessage {}
@@ -33,6 +45,9 @@ public sealed interface WorkloadMessage {
    * Answers {@link MemoryMessage.PushOut} when every reclaimable page has been written and dropped.
    */
   record PushedOut() implements WorkloadMessage {}
+
+  /** Answers {@link VmaMessage.PageOutNext} if the VMA has no further page in memory. */
+  record NothingLeft() implements WorkloadMessage {}
 
   /**
    * Answers {@link MemoryMessage.WriteReclaim} when the write to {@code memory.reclaim} has

@@ -10,4 +10,4 @@ package io.faultline.protocol;
  * @param sliceEnd the end of that new time slice
  */
 public record Zapped(int pages, boolean waited, int cpu, long sliceEnd)
-    implements ProcessMessage, TaskMessage {}
+    implements ProcessMessage, TaskMessage, WorkloadMessage {}

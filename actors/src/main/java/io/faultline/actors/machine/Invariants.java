@@ -387,7 +387,7 @@ final class Invariants {
       if (group.usage() != uses[i]) {
         violated(
             "cgroup " + group.name() + " is charged " + group.usage() + " and uses " + uses[i]);
-      } else if (group.peak() > group.limit()
+      } else if (group.peak() > Math.max(group.limit(), group.usageWhenLimited())
           && machine.zswap == null
           && machine.victims.isEmpty()) {
         violated("cgroup " + group.name() + " used " + group.peak() + " pages, above memory.max");

@@ -443,6 +443,7 @@ final class MachineState {
         !laidOut && experiment.init() != Init.NONE,
         experiment.init() == Init.PARALLEL,
         experiment.pushOut(),
+        experiment.intersperse(),
         experiment.hibernation(),
         laidOut ? List.of() : experiment.memoryReclaims(),
         liftedGroups(),

@@ -237,6 +237,7 @@ record MachineWiring(
                     cpus,
                     new RcuWait(experiment.kernel(), experiment.machine())::nanos)),
             those(state.forked(), vmas),
+            vmas.subList(0, state.vmasOfWorkload()),
             new DaemonWiring(
                     experiment, state, runtime, cpus, memory, swapAreas, workforce.killer())
                 .spawn(context),

@@ -34,9 +34,13 @@ import io.faultline.protocol.WorkloadMessage.ReclaimWritten;
 import io.faultline.protocol.WorkloadMessage.Settled;
 import io.faultline.protocol.WorkloadMessage.SwapoffFinished;
 import io.faultline.protocol.WorkloadMessage.ZramRequestsFinished;
+import io.faultline.protocol.Zapped;
+import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Queue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,6 +79,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
    *     measured phase
    * @param together whether all processes populate at once
    * @param pushOut whether everything is reclaimed then
+   * @param intersperse how many pages of each VMA are swapped out in turn before that
    * @param hibernation whether memory is shrunk instead, and how
    * @param writes the writes to {@code memory.reclaim}, of which some may end the setup phase
    * @param liftedGroups indexes of the groups whose limit ends with the measured phase
@@ -88,6 +93,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
       boolean populate,
       boolean together,
       boolean pushOut,
+      OptionalInt intersperse,
       Optional<HibernationSpec> hibernation,
       List<MemoryReclaimSpec> writes,
       int[] liftedGroups,
@@ -105,6 +111,10 @@ final class Workload extends MachineActor<WorkloadMessage> {
   private final List<ActorRef<ProcessMessage>> processes;
   private final List<ActorRef<SwapoffMessage>> swapoffs;
   private final List<ActorRef<VmaMessage>> forked;
+
+  /** The VMAs that still have pages to intersperse. The first one has its turn. */
+  private final Queue<ActorRef<VmaMessage>> turns;
+
   private final List<ActorRef<DaemonMessage>> daemons;
   private final Optional<ActorRef<SwapCacheMessage>> zram;
   private final ActorRef<MemoryMessage> memory;
@@ -127,6 +137,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
       List<ActorRef<ProcessMessage>> processes,
       List<ActorRef<SwapoffMessage>> swapoffs,
       List<ActorRef<VmaMessage>> forked,
+      List<ActorRef<VmaMessage>> interspersed,
       List<ActorRef<DaemonMessage>> daemons,
       Optional<ActorRef<SwapCacheMessage>> zram,
       ActorRef<MemoryMessage> memory,
@@ -137,6 +148,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
     this.processes = processes;
     this.swapoffs = swapoffs;
     this.forked = forked;
+    this.turns = new ArrayDeque<>(interspersed);
     this.daemons = daemons;
     this.zram = zram;
     this.memory = memory;
@@ -147,6 +159,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
    * A driver that waits to be told to begin.
    *
    * @param forked VMAs that forks get their copies of
+   * @param interspersed VMAs and objects in the order of their turns
    * @param zram serves the requests to zram devices; empty if there are none
    */
   static Behavior<WorkloadMessage> create(
@@ -156,6 +169,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
       List<ActorRef<ProcessMessage>> processes,
       List<ActorRef<SwapoffMessage>> swapoffs,
       List<ActorRef<VmaMessage>> forked,
+      List<ActorRef<VmaMessage>> interspersed,
       List<ActorRef<DaemonMessage>> daemons,
       Optional<ActorRef<SwapCacheMessage>> zram,
       ActorRef<MemoryMessage> memory) {
@@ -168,6 +182,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
                 processes,
                 swapoffs,
                 forked,
+                interspersed,
                 daemons,
                 zram,
                 memory,
@@ -182,6 +197,17 @@ final class Workload extends MachineActor<WorkloadMessage> {
       swapoffFinished(swapoff.swapoff());
     } else if (message instanceof Begin) {
       begin();
+    } else if (message instanceof Zapped) {
+      turns.add(turns.remove());
+      intersperse();
+    } else if (message instanceof WorkloadMessage.NothingLeft) {
+      turns.remove();
+      intersperse();
+    } else if (message instanceof Settled && plan.intersperse().isPresent()) {
+      intersperse();
+    } else if (message instanceof PushedOut && plan.intersperse().isPresent()) {
+      memory.tell(new MemoryMessage.SuspendLimits(false));
+      prepared();
     } else if (message instanceof PushedOut
         || message instanceof ImageFits
         || message instanceof Settled) {
@@ -207,6 +233,10 @@ final class Workload extends MachineActor<WorkloadMessage> {
     }
     LOG.info("populating");
     memory.tell(new MemoryMessage.Filling(true));
+    if (plan.intersperse().isPresent()) {
+      // Under a limit, the fill itself would swap pages out, in long runs.
+      memory.tell(new MemoryMessage.SuspendLimits(true));
+    }
     for (int process = 0; process < (plan.together() ? processes.size() : 1); process++) {
       processes.get(process).tell(new Populate(plan.together(), self));
     }
@@ -257,7 +287,10 @@ final class Workload extends MachineActor<WorkloadMessage> {
   }
 
   private void populated() {
-    if (plan.pushOut()) {
+    if (plan.intersperse().isPresent()) {
+      LOG.info("interspersing");
+      memory.tell(new Settle(self));
+    } else if (plan.pushOut()) {
       LOG.info("swapping everything out");
       memory.tell(new PushOut(self));
     } else if (plan.hibernation().isPresent()) {
@@ -266,6 +299,15 @@ final class Workload extends MachineActor<WorkloadMessage> {
       memory.tell(new ShrinkAll(hibernation.imagePages(), hibernation.cpus(), self));
     } else {
       memory.tell(new Settle(self));
+    }
+  }
+
+  /** Gives the next VMA its turn. In the end, reclaim drops the pages from the swap cache. */
+  private void intersperse() {
+    if (turns.isEmpty()) {
+      memory.tell(new PushOut(self));
+    } else {
+      turns.element().tell(new VmaMessage.PageOutNext(plan.intersperse().orElseThrow(), self));
     }
   }
 

@@ -31,6 +31,9 @@ public final class Group {
   private final Lruvec lruvec;
   private final MemoryHigh high = new MemoryHigh(this);
   private long swapMax = UNLIMITED;
+  private long suspendedMax;
+  private long suspendedHigh;
+  private long usageWhenLimited;
   private long swapUsed;
   private long swapReserved;
   private long scanned;
@@ -162,6 +165,26 @@ public final class Group {
   /** Sets pages aside for page tables, below its own limit and those of its ancestors. */
   public void addPageTables(long pages) {
     counter.addPageTables(pages);
+  }
+
+  void suspendLimits() {
+    suspendedMax = limit();
+    suspendedHigh = high.pages();
+    liftLimit();
+    high.set(UNLIMITED);
+  }
+
+  /** The peak starts again, since the limit did not bound it. */
+  void restoreLimits() {
+    counter.max(suspendedMax);
+    high.set(suspendedHigh);
+    counter.resetPeak();
+    usageWhenLimited = peak();
+  }
+
+  /** What it used when its limit was restored. That exceeds the limit if swap was full. */
+  public long usageWhenLimited() {
+    return usageWhenLimited;
   }
 
   void liftLimit() {

@@ -60,6 +60,10 @@ public final class MemoryHigh {
     swapPages = swapHigh;
   }
 
+  void set(long memoryHigh) {
+    pages = memoryHigh;
+  }
+
   void nestIn(MemoryHigh above) {
     parent = above;
   }

@@ -59,6 +59,10 @@ final class PageCounter {
     return peak;
   }
 
+  void resetPeak() {
+    peak = usage + pageTables;
+  }
+
   long max() {
     return max;
   }

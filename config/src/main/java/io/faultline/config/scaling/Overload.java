@@ -172,6 +172,7 @@ public final class Overload {
         host.kubelet(),
         work.init(),
         work.pushOut(),
+        work.intersperse(),
         host.hibernation(),
         host.usedSwap(),
         host.zswap(),

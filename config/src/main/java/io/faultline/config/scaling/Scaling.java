@@ -113,6 +113,7 @@ public final class Scaling {
         full.kubelet().map(daemons::kubelet),
         full.init(),
         full.pushOut(),
+        full.intersperse(),
         full.hibernation()
             .map(each -> new HibernationSpec(factor.pages(each.imagePages()), each.cpus())),
         full.usedSwap().map(used -> usedSwap(used, full)),

@@ -1,0 +1,37 @@
+package io.faultline.config;
+
+import io.faultline.config.hocon.Section;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalInt;
+
+/** Reads the key that makes the setup phase swap out a few pages of each VMA in turn. */
+final class Intersperse {
+
+  static final String KEY = "intersperse";
+
+  private Intersperse() {}
+
+  static OptionalInt read(Section root, List<ProcessSpec> processes) {
+    if (!root.has(KEY)) {
+      return OptionalInt.empty();
+    }
+    int pages =
+        (int)
+            root.whole(
+                KEY, "a number of pages from 1 to " + VmaSpec.MOST_PAGES, 1, VmaSpec.MOST_PAGES);
+    if (processes.stream().anyMatch(process -> process.trace().isPresent())) {
+      throw root.error(
+          KEY,
+          "cannot be combined with a trace or a capture, whose program lays out its own pages;"
+              + " remove the key, or describe the program with VMAs and tasks");
+    }
+    if (root.choice("init", Init::word, Arrays.asList(Init.values())) == Init.NONE) {
+      throw root.error(KEY, "needs init = serial or parallel, because none leaves memory empty");
+    }
+    if (!root.flag("push-out")) {
+      throw root.error(KEY, "needs push-out = true, because it swaps out every page");
+    }
+    return OptionalInt.of(pages);
+  }
+}
