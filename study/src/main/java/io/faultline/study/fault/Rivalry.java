@@ -32,7 +32,14 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
           "Hit");
 
   /** An observation of another task's fault, and what it did. */
-  record Blame(ObservedFault.Entry entry, Supplier<String> sentence) {}
+  record Blame(Deed deed, ObservedFault.Entry entry, Supplier<String> sentence) {}
+
+  /** What the other task did to the shared state. */
+  enum Deed {
+    OVERWROTE_POSITION,
+    SPENT_HITS,
+    EARNED_HITS
+  }
 
   /** Merges the messages of all faults. */
   Diagram diagram(Experiment experiment, MachineView view) {

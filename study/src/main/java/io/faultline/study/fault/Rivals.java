@@ -6,6 +6,7 @@ import io.faultline.protocol.observation.ReadaheadEvent;
 import io.faultline.study.fault.Fault.Kind;
 import io.faultline.study.fault.ObservedFault.Entry;
 import io.faultline.study.fault.Rivalry.Blame;
+import io.faultline.study.fault.Rivalry.Deed;
 import io.faultline.study.output.Figures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,15 +101,17 @@ final class Rivals {
         && moved != null
         && moved.fault().thread != fault.thread
         && position(moved.state()).equals(position(miss.before()))) {
-      return new Blame(moved, () -> overwritten(fault, moved));
+      return new Blame(Deed.OVERWROTE_POSITION, moved, () -> overwritten(fault, moved));
     }
     Optional<Entry> robbery = history.robbedEarlier.getOrDefault(row, Optional.empty());
     if (!hasOwn && fault.kinds.contains(Kind.LOST) && robbery.isPresent()) {
-      return new Blame(robbery.get(), () -> spent(fault, robbery.get(), "its previous window"));
+      return new Blame(
+          Deed.SPENT_HITS, robbery.get(), () -> spent(fault, robbery.get(), "its previous window"));
     }
     Entry lastRobbery = history.robbed.get(row);
     if (!hasOwn && lastRobbery != null) {
-      return new Blame(lastRobbery, () -> spent(fault, lastRobbery, "this window"));
+      return new Blame(
+          Deed.SPENT_HITS, lastRobbery, () -> spent(fault, lastRobbery, "this window"));
     }
     if (hasOwn && fault.choice().flatMap(Entry::own).orElseThrow().window() == decision.window()) {
       return null;
@@ -117,6 +120,7 @@ final class Rivals {
       Entry hit = history.earned.get(taken.getKey());
       if (decision.stolen() && hit != null) {
         return new Blame(
+            Deed.EARNED_HITS,
             hit,
             () ->
                 "%s earned %s that opened this window of %s."

@@ -1,0 +1,264 @@
+package io.faultline.study.fault;
+
+import io.faultline.actors.machine.MachineObserver;
+import io.faultline.actors.machine.MachineView;
+import io.faultline.actors.workload.TaskRecord;
+import io.faultline.config.Experiment;
+import io.faultline.config.TaskSpec;
+import io.faultline.protocol.Tracepoints.Topic;
+import io.faultline.protocol.observation.Observation;
+import io.faultline.protocol.observation.SwapPage;
+import io.faultline.study.output.Figures;
+import io.faultline.study.runs.SingleRun;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Replays a run to find the one fault that shows best why a task was slow. */
+public final class TypicalFault implements MachineObserver {
+
+  /** What a single fault can show. */
+  public enum Sign {
+    OVERWRITTEN_POSITION,
+    SPENT_HITS,
+    /** Another task's hits opened the window. */
+    BORROWED_HITS,
+    /** The window has slots whose pages are not near the faulting one. */
+    FOREIGN_NEIGHBORS,
+    /** The task's next page is not in the next slot, so the window stays closed. */
+    DISTANT_SLOT
+  }
+
+  /**
+   * A fault, as a {@link FaultQuery} finds it again.
+   *
+   * @param step which of the fault's own messages shows the sign, from 1; null if the diagram's own
+   *     choice does
+   * @param sentence what to see there
+   */
+  public record Found(
+      String task, Fault.Kind kind, long number, @Nullable Integer step, String sentence) {}
+
+  /** The typical latency is taken from at most so many of a task's first faults. */
+  private static final int MOST_TIMED = 20_000;
+
+  private static final Set<String> WINDOWS = Set.of("ReadWindow", "ReadEntries");
+
+  private record Timed(long number, long nanos) {}
+
+  /** The first fault of a task with some sign, and the number of all that have it. */
+  private static final class Cases {
+    final Rivalry first;
+    final Supplier<String> sentence;
+    long count;
+
+    Cases(Rivalry first, Supplier<String> sentence) {
+      this.first = first;
+      this.sentence = sentence;
+    }
+  }
+
+  private static final class OfThread {
+    final Map<Sign, Cases> signs = new EnumMap<>(Sign.class);
+    final List<Timed> major = new ArrayList<>();
+    final List<Timed> minor = new ArrayList<>();
+    @Nullable SwapPage previous;
+  }
+
+  private final Experiment experiment;
+  private final List<OfThread> threads = new ArrayList<>();
+  private @Nullable MachineView view;
+  private @Nullable OpenFaults faults;
+
+  private TypicalFault(Experiment experiment) {
+    this.experiment = experiment;
+  }
+
+  /**
+   * The first fault of a task with the most frequent of some signs, or else its fault of median
+   * latency. The result is empty if the run has no swap fault.
+   *
+   * @param task if it is empty or has no swap fault, the slowest one that has any is taken, and one
+   *     in the background only as the last resort
+   */
+  public static Optional<Found> of(Experiment experiment, String task, Set<Sign> wanted) {
+    TypicalFault search = new TypicalFault(experiment);
+    new SingleRun(experiment).stepByStep().watchedBy(search).runForObserver();
+    return search.preferred(task).stream()
+        .flatMap(thread -> search.showing(thread, wanted).or(() -> search.median(thread)).stream())
+        .findFirst();
+  }
+
+  @Override
+  public List<Topic> topics() {
+    return List.of(Topic.ACTORS, Topic.LEDGER);
+  }
+
+  @Override
+  public void begins(MachineView seen) {
+    view = seen;
+    faults = new OpenFaults(seen, this::ended);
+    IntStream.range(0, seen.threads()).forEach(thread -> threads.add(new OfThread()));
+  }
+
+  @Override
+  public void observe(Observation observation) {
+    Objects.requireNonNull(faults).observe(observation);
+  }
+
+  private void ended(Rivalry rivalry) {
+    ObservedFault fault = rivalry.fault();
+    Objects.requireNonNull(faults).forget(fault);
+    OfThread own = threads.get(fault.thread);
+    List<Timed> timed = fault.kinds.contains(Fault.Kind.MAJOR) ? own.major : own.minor;
+    if (timed.size() < MOST_TIMED) {
+      timed.add(new Timed(fault.number, fault.endNanos() - fault.access.nanos()));
+    }
+    Rivalry.Blame blame = rivalry.blame();
+    if (blame != null) {
+      Sign sign =
+          switch (blame.deed()) {
+            case OVERWROTE_POSITION -> Sign.OVERWRITTEN_POSITION;
+            case SPENT_HITS -> Sign.SPENT_HITS;
+            case EARNED_HITS -> Sign.BORROWED_HITS;
+          };
+      count(sign, rivalry, blame.sentence());
+    }
+    SwapPage page = fault.page;
+    if (page != null && fault.decision != null) {
+      lookAtSlots(rivalry, page, own.previous);
+    }
+    own.previous = page;
+  }
+
+  private void lookAtSlots(Rivalry rivalry, SwapPage page, @Nullable SwapPage previous) {
+    ObservedFault fault = rivalry.fault();
+    int window = Objects.requireNonNull(fault.decision).window();
+    List<WindowPages.Slot> ahead = fault.window.ahead();
+    long foreign = ahead.stream().filter(slot -> !isWithin(window, slot.page, page)).count();
+    if (foreign > 0) {
+      count(
+          Sign.FOREIGN_NEIGHBORS,
+          rivalry,
+          () ->
+              "%s misses page %s and reads %s ahead, but the pages are scattered on swap, so %s of them %s not near that page."
+                  .formatted(
+                      fault.access.task(),
+                      page.index(),
+                      Figures.count(ahead.size(), "slot"),
+                      foreign,
+                      foreign == 1 ? "is" : "are"));
+    } else if (window == 1
+        && !fault.counter.byAddresses()
+        && previous != null
+        && isWithin(2, previous, page)
+        && Math.abs(previous.slot() - page.slot()) > 1) {
+      count(
+          Sign.DISTANT_SLOT,
+          rivalry,
+          () ->
+              "%s goes from page %s to page %s, but on swap from slot %s to slot %s, so its miss looks random and reads one page."
+                  .formatted(
+                      fault.access.task(),
+                      previous.index(),
+                      page.index(),
+                      previous.slot(),
+                      page.slot()));
+    }
+  }
+
+  private static boolean isWithin(int window, SwapPage one, SwapPage other) {
+    return one.vma().equals(other.vma()) && Math.abs(one.index() - other.index()) < window;
+  }
+
+  private void count(Sign sign, Rivalry rivalry, Supplier<String> sentence) {
+    Map<Sign, Cases> signs = threads.get(rivalry.fault().thread).signs;
+    signs.computeIfAbsent(sign, any -> new Cases(rivalry, sentence)).count++;
+  }
+
+  private List<Integer> preferred(String named) {
+    Set<String> background =
+        experiment.processes().stream()
+            .flatMap(
+                process ->
+                    process.tasks().stream()
+                        .filter(TaskSpec::background)
+                        .map(task -> process.name() + "." + task.name()))
+            .collect(Collectors.toSet());
+    return IntStream.range(0, threads.size())
+        .boxed()
+        .sorted(
+            Comparator.comparing((Integer thread) -> !task(thread).equals(named))
+                .thenComparing(thread -> background.contains(task(thread)))
+                .thenComparingLong(
+                    thread -> -view().record(thread).map(TaskRecord::virtualNanos).orElse(0L)))
+        .toList();
+  }
+
+  private Optional<Found> showing(int thread, Set<Sign> wanted) {
+    return threads.get(thread).signs.entrySet().stream()
+        .filter(each -> wanted.contains(each.getKey()))
+        .max(Comparator.comparingLong(each -> each.getValue().count))
+        .map(each -> found(each.getKey(), each.getValue()));
+  }
+
+  private Found found(Sign sign, Cases cases) {
+    ObservedFault fault = cases.first.fault();
+    boolean isInWindow = sign == Sign.FOREIGN_NEIGHBORS || sign == Sign.DISTANT_SLOT;
+    return new Found(
+        task(fault.thread),
+        fault.kinds.contains(Fault.Kind.LOST) ? Fault.Kind.LOST : Fault.Kind.DECISION,
+        fault.number,
+        isInWindow ? stepOfWindow(cases.first) : null,
+        cases.sentence.get());
+  }
+
+  private @Nullable Integer stepOfWindow(Rivalry rivalry) {
+    int step =
+        rivalry.diagram(experiment, view()).rows().stream()
+            .filter(row -> row.fault() == rivalry.fault().number)
+            .map(row -> WINDOWS.contains(row.step().message()))
+            .toList()
+            .indexOf(true);
+    return step < 0 ? null : step + 1;
+  }
+
+  private Optional<Found> median(int thread) {
+    OfThread own = threads.get(thread);
+    boolean isMajor = !own.major.isEmpty();
+    List<Timed> all = isMajor ? own.major : own.minor;
+    return all.stream()
+        .sorted(Comparator.comparingLong(Timed::nanos))
+        .skip(all.size() / 2)
+        .findFirst()
+        .map(
+            fault ->
+                new Found(
+                    task(thread),
+                    isMajor ? Fault.Kind.MAJOR : Fault.Kind.ANY,
+                    fault.number(),
+                    null,
+                    "This is a typical %s fault of %s, which waits %s for its page."
+                        .formatted(
+                            isMajor ? "major" : "swap",
+                            task(thread),
+                            Figures.duration(fault.nanos()))));
+  }
+
+  private String task(int thread) {
+    return view().tasks().get(view().row(thread));
+  }
+
+  private MachineView view() {
+    return Objects.requireNonNull(view);
+  }
+}
