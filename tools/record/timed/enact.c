@@ -167,10 +167,13 @@ static void run(const char *path) {
   put(0, MODULE "instant");
   if (job.min_ttl_ms) put(job.min_ttl_ms, MIN_TTL_MS);
 
+  if (job.intersperse) suspend_limits();
   populate_objects();
   run_tasks(1, 0);
+  if (job.intersperse) intersperse();
   if (job.push_out) EACH(object, objects) push_out(object->group);
   if (job.push_out) EACH(process, processes) push_out(process->group);
+  if (job.intersperse) restore_limits();
   EACH(request, requests) {
     if (!request->setup) continue;
     make_setup_request(request);

@@ -27,6 +27,7 @@ enum group_file { CURRENT, STAT, PRESSURE, SWAP_CURRENT, GROUP_FILES };
 struct group {
   char *path;
   long lifted;     /* whether its memory.max ends with the setup phase */
+  long high, max;  /* in bytes, while they are suspended */
   long before[16]; /* its counters when the measured phase began */
   long parent, leaf, oom_group, swap_max; /* swap_max is -1 for no limit */
   long pressure_limit, pressure_duration, kills_on_swap, preference; /* without a duration, pressure is not monitored */
@@ -57,6 +58,7 @@ struct object {
   long stated, content; /* "stated" is 0 for the default contents */
   long copied; /* whether write() needs a copy of the stated contents as its source */
   char *copy;
+  long interspersed; /* the pages before this one have had their turn */
   double zero, same, incompressible;
 };
 
@@ -66,6 +68,7 @@ struct region {
   double zero, same, incompressible;
   char *file, *address;
   const struct object *stated; /* its tmpfs object, if that has stated contents */
+  long interspersed, pagemap; /* as for an object, and the open pagemap of its process during a turn */
   unsigned char *filled; /* for each anonymous page, what fill() returned; 0 if it is empty */
 };
 
@@ -124,6 +127,7 @@ struct job {
   long memory, min_free_kbytes, dilation, lockstep, push_out, compressor, page_bytes, recursive_protection, min_ttl_ms;
   long hits, last_window, prev_offset; /* of swapin_nr_pages() */
   long flush_phase; /* thousandths of a period until the memcg statistics are first flushed */
+  long intersperse; /* in pages, or 0 */
   long folio_sizes; /* in pages, added up */
   long trace_events, trace_page; /* the capacity of the trace, or 0 without one, and where its memory begins */
 };
@@ -178,6 +182,11 @@ void settle(void);
 void create_objects(void);
 void populate_objects(void);
 void remove_objects(void);
+
+/* intersperse.c */
+void suspend_limits(void);
+void intersperse(void);
+void restore_limits(void);
 
 /* history.c */
 void play_history(const char *path, long pages);

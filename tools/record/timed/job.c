@@ -36,6 +36,7 @@ static int set(const char *kind, const char *key, const char *value) {
     NUMBER(job, prev_offset);
     NUMBER(job, flush_phase);
     NUMBER(job, push_out);
+    NUMBER(job, intersperse);
     NUMBER(job, compressor);
     NUMBER(job, page_bytes);
     NUMBER(job, recursive_protection);

@@ -78,6 +78,12 @@ class EnactmentTest {
   }
 
   @Test
+  void theGuestIsToldHowManyPagesToIntersperse() {
+    assertThat(job(with("intersperse=8")).get(0)).contains(" intersperse=8 ");
+    assertThat(job(BASE.read()).get(0)).contains(" intersperse=0 ");
+  }
+
+  @Test
   void writeCallsTakeStatedContentsFromACopy() {
     Experiment experiment =
         Setting.apply(

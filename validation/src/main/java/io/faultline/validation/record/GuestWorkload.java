@@ -84,6 +84,7 @@ final class GuestWorkload {
             "prev_offset=" + machine.initialReadahead().previousOffset(),
             "flush_phase=" + Math.round(1000 * experiment.flushPhase()),
             "push_out=" + bit(experiment.pushOut() && experiment.init() != Init.NONE),
+            "intersperse=" + experiment.intersperse().orElse(0),
             "compressor=" + compressor.ordinal(),
             "page_bytes="
                 + Math.round(PageContent.programBytes(compressor, machine.compressionRatio())),
