@@ -107,7 +107,7 @@ final class ThreadDiagnosis {
     if (swapIns.size() < Streams.SHORTEST) {
       return null;
     }
-    if (2 * inOrder < swapIns.size()) {
+    if (isRandom(inOrder, swapIns.size())) {
       return Verdict.RANDOM;
     }
     if (looksScattered(missesBySlot) && looksScattered(missesBySlot - savedMisses)) {
@@ -120,6 +120,11 @@ final class ThreadDiagnosis {
       return Verdict.TRAPPED;
     }
     return window < DEFAULT_WINDOW ? Verdict.CAPPED : Verdict.HEALTHY;
+  }
+
+  /** Whether most of a thread's swap-ins are in no stream. */
+  static boolean isRandom(long inOrder, int swapIns) {
+    return 2 * inOrder < swapIns;
   }
 
   private boolean looksScattered(long withMisses) {

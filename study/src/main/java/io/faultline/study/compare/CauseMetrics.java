@@ -4,6 +4,8 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.Collapse;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.actors.observe.SlotOrder;
+import io.faultline.config.Experiment;
+import io.faultline.config.ReadaheadSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +25,8 @@ enum CauseMetrics {
   HITS_SPENT_BY_OTHERS("hitsSpentByOthers"),
   /** Hits that the task spent, and that others had earned. */
   HITS_BORROWED("hitsBorrowed"),
-  /** Sequential swap-ins that left the previous slot's side, and at most those that missed. */
-  SCATTERED_MISSES("scatteredMisses");
+  /** Swap-ins of the next page from a slot that is not the next, where readahead goes by slots. */
+  SLOT_JUMPS("slotJumps");
 
   private static final String SECTION = "causes.";
 
@@ -86,7 +88,12 @@ enum CauseMetrics {
                   .mapToLong(spender -> ledger.spent(index, spender))
                   .sum();
       case HITS_BORROWED -> run.hidesHits() ? Double.NaN : ledger.spentOfOthersBy(index);
-      case SCATTERED_MISSES -> Math.min(order.misses(), order.sequential() - order.adjacent());
+      case SLOT_JUMPS -> readsAhead(run.experiment()) ? order.sequential() - order.adjacent() : 0;
     };
+  }
+
+  private static boolean readsAhead(Experiment experiment) {
+    return experiment.machine().pageCluster() > 0
+        && !experiment.readahead().algorithm().equals(ReadaheadSpec.NO_READAHEAD);
   }
 }

@@ -18,10 +18,10 @@ public enum LossCause {
   /** The only cause that describes the winner. */
   BORROWED_HITS("threads that share a state open their windows with each other's hits");
 
-  /** The loser must have this many times the winner's misses, or misses explain little. */
-  private static final double MORE_MISSES = 1.05;
+  /** The loser's misses must exceed the winner's by this share, or they explain little. */
+  private static final double MORE_MISSES = 0.05;
 
-  /** A cause must account for this share of the loser's additional misses. */
+  /** The events behind a cause must number this share of the loser's additional misses. */
   private static final double LEAST_SHARE = 1.0 / 3;
 
   private static final Pattern OF_TASK = Pattern.compile("tasks\\.[^.]+\\.[^.]+\\.");
@@ -59,8 +59,8 @@ public enum LossCause {
   }
 
   /**
-   * The cause that accounts for most of the loser's additional misses. It is empty if the runs lack
-   * the {@link #metricsFor metrics}, or if no cause accounts for a third.
+   * The cause of the loser's additional misses. It is empty if the runs lack the {@link #metricsFor
+   * metrics}, or if the sides differ too little in all of them.
    *
    * @param metric in which the loser is worse
    */
@@ -68,37 +68,31 @@ public enum LossCause {
     if (metricsFor(metric).isEmpty()) {
       return Optional.empty();
     }
-    ToDoubleFunction<CauseMetrics> lost = count -> mean(loser, count.in(scope(metric)));
     ToDoubleFunction<CauseMetrics> won = count -> mean(winner, count.in(scope(metric)));
     ToDoubleFunction<CauseMetrics> more =
-        count -> lost.applyAsDouble(count) - won.applyAsDouble(count);
-    // Each comparison is false for an unknown count, which is NaN.
-    if (!(lost.applyAsDouble(CauseMetrics.MISSES)
-        > MORE_MISSES * won.applyAsDouble(CauseMetrics.MISSES))) {
+        count -> mean(loser, count.in(scope(metric))) - won.applyAsDouble(count);
+    // An unknown count is NaN, with which every comparison is false.
+    double misses = more.applyAsDouble(CauseMetrics.MISSES);
+    if (!(misses > MORE_MISSES * won.applyAsDouble(CauseMetrics.MISSES))) {
       return Optional.empty();
     }
+    double least = LEAST_SHARE * misses;
+    double jumps = more.applyAsDouble(CauseMetrics.SLOT_JUMPS);
     double hidden = more.applyAsDouble(CauseMetrics.HIDDEN_ADJACENT_MISSES);
     double spent = more.applyAsDouble(CauseMetrics.HITS_SPENT_BY_OTHERS);
-    double fromSharing =
-        Math.min(
-            lost.applyAsDouble(CauseMetrics.MISSES_FROM_SHARING),
-            more.applyAsDouble(CauseMetrics.MISSES_FROM_SHARING));
-    LossCause found = null;
-    double most = LEAST_SHARE * more.applyAsDouble(CauseMetrics.MISSES);
-    for (LossCause cause : values()) {
-      double misses =
-          switch (cause) {
-            case OVERWRITTEN_POSITION -> hidden > Math.max(0, spent) ? fromSharing : 0;
-            case SPENT_HITS -> spent > 0 && spent >= hidden ? fromSharing : 0;
-            case SCATTERED_PAGES -> more.applyAsDouble(CauseMetrics.SCATTERED_MISSES);
-            case BORROWED_HITS -> -more.applyAsDouble(CauseMetrics.HITS_BORROWED);
-          };
-      if (misses > most) {
-        found = cause;
-        most = misses;
-      }
+    if (jumps >= least && jumps >= hidden) {
+      return Optional.of(SCATTERED_PAGES);
     }
-    return Optional.ofNullable(found);
+    // One early loss of hits can last forever, which only the replay shows.
+    double interferences = Math.max(hidden, spent);
+    if (interferences >= least
+        || (interferences > 0 && more.applyAsDouble(CauseMetrics.MISSES_FROM_SHARING) >= least)) {
+      return Optional.of(hidden > spent ? OVERWRITTEN_POSITION : SPENT_HITS);
+    }
+    // Threads that share a state always exchange hits, so the replay must confirm the gain.
+    double saved = -won.applyAsDouble(CauseMetrics.MISSES_FROM_SHARING);
+    double borrowed = -more.applyAsDouble(CauseMetrics.HITS_BORROWED);
+    return Math.min(saved, borrowed) >= least ? Optional.of(BORROWED_HITS) : Optional.empty();
   }
 
   /** A metric of one task is explained by that task's counts, and any other by the foreground's. */
