@@ -87,7 +87,7 @@ class ArchitectureTest {
               "CollapseWatches Machine Measurement ReadaheadScopes",
               "They reset state and start the measurement at the end of the setup phase."),
           WHILE_NO_OWNER_RUNS.allow(
-              "PlacementSamples PlacementSurvey PushOutSurvey SlotOwners SwapClusters",
+              "InterspersionSurvey PlacementSamples PlacementSurvey PushOutSurvey SlotOwners SwapClusters",
               "They survey where the pages are."),
           WHILE_NO_OWNER_RUNS.allow(
               "FolioInvariant HitsBalance Invariants WhoWaits",

@@ -49,7 +49,8 @@ class RandomExperimentCoverageTest {
     Set<String> drawn = new TreeSet<>();
     Set<String> named = namedSections();
     for (int seed = 0; seed < RandomExperiment.BATCH; seed++) {
-      collect("", ConfigFactory.parseString(RandomExperiment.text(seed)).root(), named, drawn);
+      String text = RandomExperiment.interspersed(seed).orElse(RandomExperiment.text(seed));
+      collect("", ConfigFactory.parseString(text).root(), named, drawn);
     }
     missing.removeAll(drawn);
 

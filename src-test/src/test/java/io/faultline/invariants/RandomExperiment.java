@@ -13,6 +13,7 @@ import io.faultline.device.DeviceModel;
 import io.faultline.readahead.CappedHeuristic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -89,6 +90,16 @@ public final class RandomExperiment {
     return seed % 10 == 9 && !text.contains("swapoff.")
         ? text + RandomDevice.errors(seed, text)
         : text;
+  }
+
+  /** The experiment of a seed with the key {@code intersperse}; empty if it cannot have it. */
+  public static Optional<String> interspersed(long seed) {
+    String text = text(seed);
+    return text.contains("push-out = true")
+            && !text.contains("init = none")
+            && !text.contains("trace =")
+        ? Optional.of(text + "\n" + new Dice(-seed).set("intersperse", "1 1 2 3 8 64 700") + "\n")
+        : Optional.empty();
   }
 
   /** A history on top of an experiment. A further area makes up for the slots that it keeps. */

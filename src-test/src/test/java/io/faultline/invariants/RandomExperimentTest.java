@@ -84,6 +84,17 @@ class RandomExperimentTest {
     checkSeed(seed, RandomExperiment.text(seed), seed % SAMPLE == 0);
   }
 
+  static LongStream interspersedSeeds() {
+    return seeds().filter(seed -> RandomExperiment.interspersed(seed).isPresent());
+  }
+
+  @Tag("random")
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("interspersedSeeds")
+  void everyInterspersedRunEndsAndKeepsTheRules(long seed) {
+    checkSeed(seed, RandomExperiment.interspersed(seed).orElseThrow(), seed % SAMPLE == 0);
+  }
+
   static LongStream crowdSeeds() {
     return seeds().filter(seed -> seed % 3 == 0);
   }

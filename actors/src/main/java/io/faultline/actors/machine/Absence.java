@@ -23,7 +23,7 @@ public enum Absence {
   ELAPSED("tasks\\..*\\.virtualNanos", "the task never ran"),
   REQUESTS("devices\\..*\\.(pagesPerRequest|meanQueueNanos)", "the device had no request"),
   LAYOUT("placement\\..*", "no two adjacent swap slots were in use"),
-  SWAP_OUT("locks\\.shootdowns\\.perPage", "no page was swapped out"),
+  SWAP_OUT("locks\\.shootdowns\\.perPage|intersperse\\.typicalRun", "no page was swapped out"),
   TIME("pressure|.*(Share|utilisation|throughput)", "no time passed"),
   COUNTER(
       Stream.of(VmstatItem.values())

@@ -40,6 +40,8 @@ final class Measurement {
   private final CollapseWatches watches;
   private final List<SlotOwners> slotOwners = new ArrayList<>();
   private List<LeftInMemory> leftInMemory = List.of();
+  private @Nullable InterspersionSurvey runs;
+  private @Nullable Interspersion interspersion;
   private long measuredFrom;
   private long busyBefore;
   private Shootdowns shootdownsBefore = new Shootdowns(0, 0, 0, 0);
@@ -75,6 +77,7 @@ final class Measurement {
   /** The setup phase has filled memory, and pushed it out if the experiment says so. */
   void filled() {
     leftInMemory = PushOutSurvey.of(state);
+    experiment.intersperse().ifPresent(pages -> runs = new InterspersionSurvey(state, pages));
   }
 
   /** The phase begins. */
@@ -101,6 +104,7 @@ final class Measurement {
     }
     placementBefore = survey.whole();
     placementsBefore = survey.byVma();
+    interspersion = runs == null ? null : runs.result();
     placements.begin(runtime);
     ledgerBefore = state.ledgerSums();
     state.ledgers().forEach(HitLedger::forgetUsers);
@@ -272,6 +276,6 @@ final class Measurement {
               state.vmas.get(vma).name(), placementsBefore.get(vma), after.get(vma)));
     }
     return new PlacementReport(
-        placementBefore, end, vmas, placements.between(placementBefore, end, now));
+        placementBefore, end, vmas, placements.between(placementBefore, end, now), interspersion);
   }
 }

@@ -5,6 +5,7 @@ import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 
 import io.faultline.actors.observe.Measured;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How pages lay on swap in the course of a run.
@@ -13,9 +14,14 @@ import java.util.List;
  * @param end when it ended
  * @param vmas VMA by VMA, in the order of the experiment, tmpfs objects last
  * @param inTime samples of the measured phase, from its beginning to its end
+ * @param interspersion null without the key {@code intersperse}
  */
 public record PlacementReport(
-    Placement start, Placement end, List<OfVma> vmas, List<Sample> inTime) {
+    Placement start,
+    Placement end,
+    List<OfVma> vmas,
+    List<Sample> inTime,
+    @Nullable Interspersion interspersion) {
 
   /**
    * A VMA.

@@ -5,6 +5,7 @@ import io.faultline.protocol.VmaMessage.PageOutNext;
 import io.faultline.protocol.VmaMessage.Zap;
 import io.faultline.protocol.WorkloadMessage.NothingLeft;
 import io.faultline.protocol.Zapped;
+import java.util.stream.IntStream;
 
 /**
  * The calls of {@code MADV_PAGEOUT} with which the setup phase goes through a VMA. No task runs
@@ -33,6 +34,7 @@ final class SetupPageout {
     }
     int first = next;
     next += Math.min(asked.pages(), table.rowPages() - first);
+    walk.state().interspersed(IntStream.range(first, next).filter(table::present).count());
     goOn(new Zap(KernelThreads.PUSH_OUT, CPU, first, next, asked.replyTo()));
   }
 

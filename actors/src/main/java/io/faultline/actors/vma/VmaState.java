@@ -46,6 +46,7 @@ public final class VmaState implements ReadaheadObserver.States {
 
   private @Nullable ObjIntConsumer<Long> slotListener;
   private int mm;
+  private long interspersedPages;
   private boolean beingCharged;
   private boolean poisons;
   private @Nullable PagesBySlot pagesBySlot;
@@ -401,5 +402,14 @@ public final class VmaState implements ReadaheadObserver.States {
 
   boolean poisons() {
     return poisons;
+  }
+
+  /** The pages that were in memory when the key {@code intersperse} gave them their turn. */
+  public long interspersedPages() {
+    return interspersedPages;
+  }
+
+  void interspersed(long pages) {
+    interspersedPages += pages;
   }
 }

@@ -76,6 +76,7 @@ final class Settings {
     WorkloadSettings.randomAccesses(draft).ifPresent(this::apply);
     apply(WorkloadSettings.thinkTime(draft));
     WorkloadSettings.layout(draft.experiment()).ifPresent(this::apply);
+    WorkloadSettings.intersperse(draft.experiment()).ifPresent(this::apply);
     Tuning.ofKernel(draft.experiment()).forEach(this::apply);
     MachineSettings.minTtl(draft.experiment()).ifPresent(this::apply);
     apply(ReadaheadSettings.counter(draft.experiment()));

@@ -8,6 +8,7 @@ import io.faultline.config.GroupSpec;
 import io.faultline.config.Init;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskSpec;
+import io.faultline.study.output.Figures;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** The settings that change what the tasks do. */
@@ -26,6 +28,7 @@ final class WorkloadSettings {
   private static final int MOST_ADDED_PAGES = 16_384;
   private static final int MOST_COPIES = 6;
   private static final int SEEDS = 20;
+  private static final String UNSET = "off";
   private static final List<String> RANDOM = List.of("random", "zipf");
 
   private WorkloadSettings() {}
@@ -185,6 +188,33 @@ final class WorkloadSettings {
                 init -> init.equals(Init.SERIAL.word()) ? "Separate" : "Interleaved",
                 init -> List.of("init=" + init)))
         .filter(any -> tasks > 1 && experiment.init() != Init.NONE);
+  }
+
+  /** It matters only if the setup phase swaps out several VMAs or objects. */
+  static Optional<Setting> intersperse(Experiment experiment) {
+    long vmas = experiment.contents().count();
+    OptionalInt stated = experiment.intersperse();
+    return Optional.of(
+            new Setting(
+                "intersperse",
+                Group.WORKLOAD.caption(
+                    "Interspersion",
+                    "How many pages of each VMA the setup phase swaps out in turn. With short runs,"
+                        + " cluster readahead reads the pages of other VMAs."),
+                Control.MENU,
+                stated.isPresent() ? String.valueOf(stated.getAsInt()) : UNSET,
+                List.of(UNSET, "1", "2", "4", "8", "16", "64"),
+                pages ->
+                    pages.equals(UNSET)
+                        ? "Off"
+                        : "Runs of " + Figures.count(Long.parseLong(pages), "page"),
+                pages -> List.of("intersperse=" + (pages.equals(UNSET) ? "null" : pages))))
+        .filter(
+            any ->
+                (vmas > 1 || stated.isPresent())
+                    && experiment.pushOut()
+                    && experiment.init() != Init.NONE
+                    && experiment.processes().stream().allMatch(each -> each.trace().isEmpty()));
   }
 
   static Setting seed(Experiment experiment) {

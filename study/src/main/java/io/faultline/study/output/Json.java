@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.faultline.actors.machine.Interspersion;
 import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.protocol.OomMessage.Killer;
 import java.io.IOException;
@@ -22,6 +23,7 @@ public final class Json {
           .registerModule(
               new SimpleModule()
                   .addSerializer(Killer.class, ToStringSerializer.instance)
+                  .addSerializer(Interspersion.Deviation.class, ToStringSerializer.instance)
                   .addSerializer(LeftInMemory.Cause.class, ToStringSerializer.instance));
 
   private Json() {}

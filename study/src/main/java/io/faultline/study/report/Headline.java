@@ -52,6 +52,7 @@ public record Headline(
     parts.add(victims(summary));
     parts.addAll(summary.verdicts());
     parts.add(summary.heuristicNote());
+    parts.add(summary.intersperseNote());
     parts.add(summary.startNote());
 
     return parts.stream().flatMap(String::lines).toList();

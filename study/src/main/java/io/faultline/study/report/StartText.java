@@ -1,11 +1,14 @@
 package io.faultline.study.report;
 
+import io.faultline.actors.machine.Interspersion;
+import io.faultline.actors.machine.Interspersion.Deviation;
 import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.LeftInMemory.Cause;
+import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells whose pages started in memory, although {@code push-out} puts all pages on swap. */
+/** Tells how the pages started on swap, and whose stayed in memory in spite of {@code push-out}. */
 public final class StartText {
 
   private static final int MOST_NAMED = 4;
@@ -39,6 +42,49 @@ public final class StartText {
       case SWAP_MAX -> "A cgroup reached memory.swap.max, which left";
       case REFUSED -> "zram or zswap refused pages, which left";
       case UNKNOWN -> "Reclaim left";
+    };
+  }
+
+  /** A line for the VMAs that got the stated runs, and one for each cause of other lengths. */
+  static String ofLayout(Interspersion layout) {
+    if (layout.byVma().isEmpty()) {
+      return "No page started on swap, so intersperse had no effect.";
+    }
+    List<String> lines = new ArrayList<>();
+    for (Deviation deviation : Deviation.values()) {
+      List<Interspersion.OfVma> vmas =
+          layout.byVma().stream().filter(vma -> vma.deviation() == deviation).toList();
+      if (!vmas.isEmpty()) {
+        lines.add(
+            "%s started on swap in typical runs of %s%s"
+                .formatted(
+                    listed(vmas.stream().map(Interspersion.OfVma::name).toList(), ""),
+                    lengths(vmas),
+                    deviation == Deviation.NONE
+                        ? "."
+                        : ", although intersperse is " + layout.stated() + ". " + why(deviation)));
+      }
+    }
+    return String.join("\n", lines);
+  }
+
+  private static String lengths(List<Interspersion.OfVma> vmas) {
+    var lengths = vmas.stream().mapToLong(Interspersion.OfVma::typicalRun).summaryStatistics();
+    return (lengths.getMin() < lengths.getMax() ? lengths.getMin() + " to " : "")
+        + Figures.count(lengths.getMax(), "page");
+  }
+
+  private static String why(Deviation deviation) {
+    return switch (deviation) {
+      case NONE -> "";
+      case ALONE ->
+          "No other VMA had pages left to take turns with. Split the memory into VMAs of similar"
+              + " size.";
+      case MEMORY -> "Pages were swapped out while memory was filled. Raise machine.memory.";
+      case SMALL -> "There were too few pages for a whole turn.";
+      case GAPS ->
+          "The allocator did not hand out slots in one sequence, or untouched pages lie in between.";
+      case WARM_UP -> "A warm-up or a priming process has changed the layout.";
     };
   }
 

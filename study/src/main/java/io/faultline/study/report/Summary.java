@@ -10,6 +10,7 @@ import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.faultline.actors.machine.Absence;
+import io.faultline.actors.machine.Interspersion;
 import io.faultline.actors.machine.Invariant;
 import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.MachineMetrics;
@@ -77,6 +78,7 @@ import org.jspecify.annotations.Nullable;
  * @param collapse for how long, and when
  * @param timeline when it thrashed and who was killed; empty if neither happened
  * @param leftInMemory the pages that the push-out did not swap out; not printed if there are none
+ * @param intersperse the runs of pages on swap; null, and not printed, without that key
  * @param reclaim the writes to {@code memory.reclaim}; null, and not printed, without a writer
  * @param invariants what was checked at the end
  * @param scale what the figures refer to; null, and not printed, at full size
@@ -127,6 +129,9 @@ public record Summary(
     List<Timeline.Entry> timeline,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @Measured.Section(columnGroup = 7)
         List<LeftInMemory> leftInMemory,
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Measured.Section(validAfterKill = true, columnGroup = 12)
+        @Nullable Interspersion intersperse,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReclaimSummary reclaim,
     List<Held> invariants,
     Evidence evidence,
@@ -427,6 +432,7 @@ public record Summary(
         CollapseSummary.of(report),
         Timeline.of(report),
         report.leftInMemory(),
+        report.placements().interspersion(),
         ReclaimSummary.of(report),
         report.invariants().stream().map(Summary::held).toList(),
         capture == null || capture.answer() == null
@@ -458,6 +464,8 @@ public record Summary(
             "locks.shootdowns.perPage")) {
       lacks.put(key, Double.isNaN(MachineMetrics.value(key, report)));
     }
+    Interspersion runs = report.placements().interspersion();
+    lacks.put("intersperse.typicalRun", runs != null && runs.byVma().isEmpty());
     List<MachineReport.TaskReport> tasks = report.tasks();
     lacks.put("tasks.*.virtualNanos", tasks.stream().anyMatch(task -> !task.ran()));
     lacks.put(
@@ -530,6 +538,11 @@ public record Summary(
   /** Says whose pages did not start on swap; empty if all did. */
   String startNote() {
     return StartText.ofRun(leftInMemory);
+  }
+
+  /** Says which runs of pages the key {@code intersperse} has given; empty without it. */
+  String intersperseNote() {
+    return intersperse == null ? "" : StartText.ofLayout(intersperse);
   }
 
   /** Says why the selected heuristic did not choose every window; empty if it did. */
