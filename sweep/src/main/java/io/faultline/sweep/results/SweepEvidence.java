@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the evidence of a finished sweep in its status file, because the rows do not tell it. */
 public final class SweepEvidence {
 
+  /** The key of the sweep's definition, from which the web UI repeats a run. */
+  public static final String DEFINITION = "definition";
+
   private static final String KEY = "evidence";
   private static final String PARTS = "partsSha256";
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -101,6 +104,7 @@ public final class SweepEvidence {
   static String finished(SweepStatus status, SweepSpec spec, String parts) throws IOException {
     ObjectNode content = MAPPER.readValue(Json.text(status), ObjectNode.class);
     describe(spec, content);
+    content.set(DEFINITION, MAPPER.readTree(SweepSpec.withRanges(spec.definition())));
     return Json.text(parts.isEmpty() ? content : content.put(PARTS, parts));
   }
 
