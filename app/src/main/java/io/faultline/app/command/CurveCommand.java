@@ -36,9 +36,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "curve",
     description = {
-      "Plot a metric against one setting.",
+      "Plot a metric against one setting, or map it over two.",
       "Takes a bundled curve (see 'faultline list'), a curve file, or any experiment"
           + " with --x. Each --line adds a configuration to compare.",
+      "With --y, maps the ratio of the first line to each other one, and says where each loses.",
       "For a trace without --x, plots run time and major faults against the memory"
           + " limit and reports how much memory the program needs.",
       "Each value is a mean over seeds with its 95 %% confidence interval. A"
@@ -50,6 +51,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "  faultline curve random-share --out share",
       "  faultline curve mixed --x vm.page-cluster=0..5/6 --metric pswpin",
+      "  faultline curve mixed --x vm.page-cluster=1,3,5 --y vm.swappiness=10,100 \\",
+      "      --line slots:readahead=cluster --line vma:readahead=vma",
       "  faultline curve sort.trace"
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -69,8 +72,16 @@ public final class CurveCommand implements Callable<Integer> {
       description =
           "The key on the x axis and its values: v1,v2,... or from..to/points. Append"
               + " log to a range for logarithmic spacing. KEY+KEY sets several keys to the"
-              + " same value.")
+              + " same value. NAME:VALUE gives a value a name.")
   private @Nullable String x;
+
+  @Option(
+      names = CurveRequest.Y,
+      paramLabel = "KEY=VALUES",
+      description =
+          "The key on the y axis of a map and its values, as for --x. Needs at least two lines."
+              + " With --budget, further seeds go first to the undecided cells at the boundary.")
+  private @Nullable String y;
 
   @Option(
       names = "--log-x",
@@ -146,7 +157,7 @@ public final class CurveCommand implements Callable<Integer> {
     choice.inputs().omitNotesOnUnused();
     CurveStudy study =
         new CurveStudy(
-            new CurveRequest(choice.inputs(), x, logarithmic, lines, metric, seeds),
+            new CurveRequest(choice.inputs(), x, y, logarithmic, lines, metric, seeds),
             scale.choice(),
             budget.budget(),
             Runner.within(cores.count()).caching(cache),

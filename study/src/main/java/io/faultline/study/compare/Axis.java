@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,13 +21,20 @@ import java.util.stream.Stream;
  * @param name of the quantity
  * @param unit of its figures, empty for none
  * @param logarithmic whether equal ratios are drawn at equal distances
- * @param points at least 2, ascending
+ * @param points ascending
+ * @param numeric whether the values are quantities; otherwise each point stands at its index
  */
-public record Axis(String name, String unit, boolean logarithmic, List<Point> points) {
+public record Axis(
+    String name, String unit, boolean logarithmic, List<Point> points, boolean numeric) {
 
   private static final Pattern QUANTITY =
       Pattern.compile("([+-]?[0-9]*\\.?[0-9]+(?:[eE][+-]?[0-9]+)?)[\\s\\h]*(\\p{L}*)");
   private static final Pattern RANGE = Pattern.compile("(.+?)\\.\\.(.+)/([0-9]{1,4})(log)?");
+
+  /** {@code NAME:VALUE}. Some values have a colon of their own, such as {@code class:my.Own}. */
+  private static final Pattern NAMED =
+      Pattern.compile("(?!(?:class|shuffled|parallel):)(?:\"(.+?)\"|([^\"{\\[:]+?))\\s*:\\s*(.+)");
+
   private static final int MOST_POINTS = 1000;
 
   /** Units in their size, each group in its smallest. */
@@ -39,13 +47,14 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
    * A point.
    *
    * @param x where it stands
-   * @param label as it was stated
+   * @param label its name, or else its value as it was stated
    * @param values what it sets, by key
    */
   public record Point(double x, String label, Map<String, String> values) {
 
     /** Copies the map, in its order. */
     public Point {
+      label = Variation.printable(label);
       values = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
   }
@@ -53,14 +62,13 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
   /**
    * Checks the order.
    *
-   * @throws ConfigError if the points do not ascend, are fewer than two, or do not fit on a
-   *     logarithmic axis
+   * @throws ConfigError if the points do not ascend, share a name, or do not fit on a logarithmic
+   *     axis
    */
   public Axis {
     points = List.copyOf(points);
-    if (points.size() < 2) {
-      throw new ConfigError(
-          "a curve needs at least 2 points, but " + name + " has " + points.size());
+    if (points.isEmpty()) {
+      throw new ConfigError("the axis " + name + " has no points");
     }
     for (int i = 1; i < points.size(); i++) {
       if (!(points.get(i - 1).x() < points.get(i).x())) {
@@ -73,6 +81,16 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
                 + points.get(i - 1).label());
       }
     }
+    Set<String> labels = new LinkedHashSet<>();
+    for (Point point : points) {
+      if (!labels.add(point.label())) {
+        throw new ConfigError("the axis " + name + " has " + point.label() + " twice");
+      }
+    }
+    if (logarithmic && !numeric) {
+      throw new ConfigError(
+          "a logarithmic axis needs ascending numbers, but " + name + " has other values");
+    }
     if (logarithmic && points.get(0).x() <= 0) {
       throw new ConfigError(
           "the points of a logarithmic axis must be above 0, but "
@@ -82,18 +100,36 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
     }
   }
 
+  /** An axis of quantities. */
+  public Axis(String name, String unit, boolean logarithmic, List<Point> points) {
+    this(name, unit, logarithmic, points, true);
+  }
+
+  /** An axis whose points stand at equal distances, in the order in which they are given. */
+  static Axis inOrder(String name, List<Point> points) {
+    return new Axis(
+        name,
+        "",
+        false,
+        IntStream.range(0, points.size())
+            .mapToObj(i -> new Point(i, points.get(i).label(), points.get(i).values()))
+            .toList(),
+        false);
+  }
+
   /**
    * The same points on a logarithmic or a linear axis.
    *
    * @throws ConfigError if it is to be logarithmic and a point is not above 0
    */
   Axis withLogarithmic(boolean wanted) {
-    return new Axis(name, unit, wanted, points);
+    return new Axis(name, unit, wanted, points, numeric);
   }
 
   /**
    * What was typed: {@code KEY=v1,v2,...} or {@code KEY=from..to/points}, with {@code log} after it
-   * for equal ratios. Several keys that are given the same value are joined by {@code +}.
+   * for equal ratios. Several keys that are given the same value are joined by {@code +}. A value
+   * in a list may be {@code NAME:VALUE}.
    *
    * @throws ConfigError if it is not of that form
    */
@@ -120,6 +156,60 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
    * @throws ConfigError if they are not of that form
    */
   public static Axis over(String option, String name, List<String> keys, String values) {
+    if (keys.isEmpty()) {
+      throw wrong(option, name, "an axis needs at least one key");
+    }
+    List<Point> listed = new ArrayList<>();
+    List<String> bare = new ArrayList<>();
+    boolean numbers = true;
+    boolean named = false;
+    for (String typed : Variation.list(values)) {
+      Matcher parts = NAMED.matcher(typed);
+      String value = parts.matches() ? parts.group(3) : typed;
+      String label = parts.matches() ? parts.group(parts.group(1) == null ? 2 : 1) : typed;
+      if (value.isEmpty() || value.endsWith(":")) {
+        throw wrong(
+            option, values, "a value is missing; expected v1,v2,... or NAME:v1,NAME:v2,...");
+      }
+      bare.add(value);
+      named |= parts.matches();
+      numbers &= isMeantAsNumber(value);
+      listed.add(new Point(0, label, settings(keys, value)));
+    }
+    if (numbers && !named) {
+      return overNumbers(option, name, keys, values);
+    }
+    if (!numbers || bare.stream().anyMatch(value -> value.contains(".."))) {
+      return inOrder(name, listed);
+    }
+    try {
+      Axis plain = overNumbers(option, name, keys, String.join(",", bare));
+      List<Point> points = new ArrayList<>();
+      for (Point point : plain.points()) {
+        points.add(new Point(point.x(), listed.get(points.size()).label(), point.values()));
+      }
+      return new Axis(name, plain.unit(), false, points);
+    } catch (ConfigError unordered) {
+      return inOrder(name, listed); // The reader of the key still checks each value.
+    }
+  }
+
+  /** A mistyped number or range is refused with a hint, and not taken for a word. */
+  private static boolean isMeantAsNumber(String value) {
+    return QUANTITY.matcher(value).matches()
+        || value.matches("[+-]?[0-9][^\"]*\\.\\..*|[0-9]+\\.[0-9]+\\.[0-9]+")
+        || (!Character.isLetter(value.charAt(0))
+            && "\"{[".indexOf(value.charAt(0)) < 0
+            && !TypingSlip.in(value).isEmpty());
+  }
+
+  private static Map<String, String> settings(List<String> keys, String value) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    keys.forEach(key -> settings.put(key, value));
+    return settings;
+  }
+
+  private static Axis overNumbers(String option, String name, List<String> keys, String values) {
     if (keys.stream().anyMatch(KernelKeys::isVersion)) {
       return overKernels(option, name, keys, values);
     }
@@ -150,9 +240,7 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
       if (units.size() > 1 && !parts.group(2).isEmpty()) {
         x = x * sizes.getOrDefault(parts.group(2), 1.0) / sizes.getOrDefault(unit, 1.0);
       }
-      Map<String, String> settings = new LinkedHashMap<>();
-      keys.forEach(key -> settings.put(key, value));
-      points.add(new Point(x, value, settings));
+      points.add(new Point(x, value, settings(keys, value)));
     }
     return new Axis(name, unit, logarithmic, points);
   }
@@ -180,9 +268,7 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
       String kernel = kernels.get(i);
       int[] parts = numbers.get(i);
       double x = ((parts[0] * perMajor + parts[1]) * 1000 + parts[2]) / (perMajor * 1000.0);
-      Map<String, String> settings = new LinkedHashMap<>();
-      keys.forEach(key -> settings.put(key, kernel));
-      points.add(new Point(oneRelease ? parts[2] : x, kernel, settings));
+      points.add(new Point(oneRelease ? parts[2] : x, kernel, settings(keys, kernel)));
     }
     return new Axis(name, "", false, points);
   }
@@ -240,6 +326,18 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
 
   private static ConfigError wrong(String option, String typed, String what) {
     return new ConfigError(option + " " + Variation.printable(typed) + ": " + what);
+  }
+
+  boolean sets(String key) {
+    return points.stream().anyMatch(point -> point.values().containsKey(key));
+  }
+
+  MapLayout.Dimension dimension() {
+    return new MapLayout.Dimension(
+        words(),
+        points.stream()
+            .map(at -> new MapLayout.Value(at.label(), numeric ? at.x() : null, at.values()))
+            .toList());
   }
 
   /** Describes the axis for a reader. A name that is only the end of a key is completed. */

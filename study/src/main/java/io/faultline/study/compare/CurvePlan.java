@@ -7,19 +7,27 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.KernelKeys;
 import io.faultline.config.Printable;
+import io.faultline.config.hocon.SysctlNames;
+import io.faultline.study.compare.MapLayout.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which curve is drawn: an experiment, what it is drawn over, and a line for each policy.
@@ -30,9 +38,23 @@ import java.util.stream.Collectors;
  * @param policies at least 1
  * @param metric what is read from each run
  * @param seeds workloads of each point; 1 suits an experiment without randomness
+ * @param map null unless a second axis makes it a map of the ratios of its lines
  */
 public record CurvePlan(
-    String title, String experiment, Axis axis, List<Policy> policies, String metric, int seeds) {
+    String title,
+    String experiment,
+    Axis axis,
+    List<Policy> policies,
+    String metric,
+    int seeds,
+    @Nullable Rows map) {
+
+  /**
+   * What a map has besides a curve's axis.
+   *
+   * @param panels the further settings
+   */
+  public record Rows(Axis y, List<Axis> panels) {}
 
   private static final String SECTION = "curve";
   private static final List<String> NAMES =
@@ -42,6 +64,15 @@ public record CurvePlan(
   public CurvePlan {
     title = Printable.of(title);
     policies = toldApart(policies);
+    if (map == null && axis.points().size() < 2) {
+      throw new ConfigError("a curve needs at least 2 points, but " + axis.name() + " has 1");
+    }
+  }
+
+  /** A curve that is no map. */
+  public CurvePlan(
+      String title, String experiment, Axis axis, List<Policy> policies, String metric, int seeds) {
+    this(title, experiment, axis, policies, metric, seeds, null);
   }
 
   private static List<Policy> toldApart(List<Policy> policies) {
@@ -104,7 +135,11 @@ public record CurvePlan(
                   text, ConfigParseOptions.defaults().setOriginDescription(source))
               .resolve(ConfigResolveOptions.noSystem())
               .getConfig(SECTION);
-      allow(source, SECTION, curve, Set.of("title", "experiment", "x", "lines", "metric", "seeds"));
+      allow(
+          source,
+          SECTION,
+          curve,
+          Set.of("title", "experiment", "x", "y", "panels", "lines", "metric", "seeds"));
       List<Policy> policies = new ArrayList<>();
       for (Config line : curve.getConfigList("lines")) {
         allow(source, "lines", line, Set.of("name", "set"));
@@ -113,18 +148,33 @@ public record CurvePlan(
       return new CurvePlan(
           curve.getString("title"),
           curve.getString("experiment"),
-          axis(source, curve.getConfig("x")),
+          axis(source, "x", curve.getConfig("x")),
           policies,
           curve.getString("metric"),
-          curve.getInt("seeds"));
+          curve.getInt("seeds"),
+          rows(source, curve));
     } catch (ConfigException e) {
       throw new ConfigError(
           source + ": " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
     }
   }
 
-  private static Axis axis(String source, Config x) {
-    allow(source, "x", x, Set.of("name", "keys", "values", "points", "logarithmic"));
+  private static @Nullable Rows rows(String source, Config curve) {
+    if (!curve.hasPath("y")) {
+      if (curve.hasPath("panels")) {
+        throw new ConfigError(source + ": only a map has panels; add y { name, keys, values }");
+      }
+      return null;
+    }
+    List<Axis> panels = new ArrayList<>();
+    if (curve.hasPath("panels")) {
+      curve.getConfigList("panels").forEach(each -> panels.add(axis(source, "panels", each)));
+    }
+    return new Rows(axis(source, "y", curve.getConfig("y")), panels);
+  }
+
+  private static Axis axis(String source, String where, Config x) {
+    allow(source, where, x, Set.of("name", "keys", "values", "points", "logarithmic"));
     Axis axis = points(source, x);
     return x.hasPath("logarithmic") ? axis.withLogarithmic(x.getBoolean("logarithmic")) : axis;
   }
@@ -135,15 +185,18 @@ public record CurvePlan(
       return Axis.over(source, name, x.getStringList("keys"), x.getString("values"));
     }
     List<Axis.Point> points = new ArrayList<>();
+    boolean numeric = true;
     for (Config point : x.getConfigList("points")) {
-      allow(source, "points", point, Set.of("x", "set"));
+      allow(source, "points", point, Set.of("name", "x", "y", "set"));
+      String position = point.hasPath("y") ? "y" : "x";
+      numeric &= point.hasPath(position) || !point.hasPath("name");
       points.add(
           new Axis.Point(
-              point.getDouble("x"),
-              point.getString("x"),
+              numeric ? point.getDouble(position) : 0,
+              point.getString(point.hasPath("name") ? "name" : position),
               Policy.values(source, point.getStringList("set"))));
     }
-    return new Axis(name, "", false, points);
+    return numeric ? new Axis(name, "", false, points) : Axis.inOrder(name, points);
   }
 
   private static void allow(String source, String where, Config section, Set<String> keys) {
@@ -162,6 +215,80 @@ public record CurvePlan(
   }
 
   /**
+   * The layout of a map; empty for a curve.
+   *
+   * @throws ConfigError if it has one line or too many cells, or sets a varied key twice
+   */
+  Optional<MapLayout> layout() {
+    if (map == null) {
+      return Optional.empty();
+    }
+    if (policies.size() < 2) {
+      throw new ConfigError(
+          "a map shows the ratio of two lines, so give %s twice, such as %s a:vm.page-cluster=0 %s b:vm.page-cluster=3"
+              .formatted(CurveRequest.LINE, CurveRequest.LINE, CurveRequest.LINE));
+    }
+    MapLayout layout =
+        new MapLayout(
+            axis.dimension(),
+            map.y().dimension(),
+            policies.stream().map(line -> new Value(line.name(), null, line.values())).toList(),
+            map.panels().stream().map(Axis::dimension).toList());
+    Map<String, List<Value>> parts = new LinkedHashMap<>();
+    parts.put("the x axis", layout.x().values());
+    parts.put("the y axis", layout.y().values());
+    layout.further().forEach(each -> parts.put("the panels of " + each.name(), each.values()));
+    parts.put("the lines", layout.lines());
+    refuseOverlap(parts);
+    return Optional.of(layout);
+  }
+
+  /** One part would undo what another varies. They may agree on a constant. */
+  private static void refuseOverlap(Map<String, List<Value>> parts) {
+    Map<String, String> owners = new HashMap<>();
+    Map<String, Set<String>> values = new HashMap<>();
+    parts.forEach(
+        (part, all) -> {
+          for (Value value : all) {
+            value
+                .settings()
+                .forEach(
+                    (key, text) -> {
+                      String same = KernelKeys.identity(SysctlNames.key(key));
+                      String owner = owners.computeIfAbsent(same, first -> part);
+                      Set<String> seen = values.computeIfAbsent(same, first -> new HashSet<>());
+                      seen.add(text);
+                      if (!owner.equals(part) && seen.size() > 1) {
+                        throw new ConfigError(
+                            "%s is set by both %s and %s; keep it in only one of them"
+                                .formatted(Printable.of(key), owner, part));
+                      }
+                    });
+          }
+        });
+  }
+
+  /** The points of one line. Those of a map are in the order of {@link MapLayout#places}. */
+  List<Axis.Point> points() {
+    return layout().map(CurvePlan::cells).orElse(axis.points());
+  }
+
+  private static List<Axis.Point> cells(MapLayout layout) {
+    List<Axis.Point> cells = new ArrayList<>();
+    Value none = new Value("", null, Map.of());
+    for (MapLayout.Place at : layout.places().subList(0, layout.placesOfLine())) {
+      cells.add(
+          new Axis.Point(
+              cells.size(),
+              Stream.concat(Stream.of(at.x(), at.y()), at.further().stream())
+                  .map(Value::name)
+                  .collect(Collectors.joining(", ")),
+              new MapLayout.Place(none, at.further(), at.x(), at.y()).settings()));
+    }
+    return cells;
+  }
+
+  /**
    * The combinations, policy by policy and of each the points.
    *
    * @param base the experiment with what was overridden
@@ -170,14 +297,23 @@ public record CurvePlan(
    * @throws ConfigError if one of them is no experiment
    */
   public List<Combination> combinations(ExperimentReader base, String ofAxis, String ofLines) {
+    return combinations(base, key -> ofAxis, ofLines);
+  }
+
+  /** The same where the source of a point's setting depends on its key. */
+  List<Combination> combinations(
+      ExperimentReader base, UnaryOperator<String> ofAxis, String ofLines) {
     List<Combination> combinations = new ArrayList<>();
+    List<Axis.Point> points = points();
     for (Policy policy : policies) {
-      for (Axis.Point point : axis.points()) {
+      for (Axis.Point point : points) {
         Map<String, String> values = new LinkedHashMap<>(policy.values());
         values.putAll(point.values());
         combinations.add(
             Combination.of(
-                key -> point.values().containsKey(key) ? ofAxis : ofLines, base, values));
+                key -> point.values().containsKey(key) ? ofAxis.apply(key) : ofLines,
+                base,
+                values));
       }
     }
     return combinations;
@@ -185,6 +321,6 @@ public record CurvePlan(
 
   /** This with other answers where they were given. */
   public CurvePlan with(String otherMetric, int otherSeeds) {
-    return new CurvePlan(title, experiment, axis, policies, otherMetric, otherSeeds);
+    return new CurvePlan(title, experiment, axis, policies, otherMetric, otherSeeds, map);
   }
 }

@@ -20,18 +20,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inputs a curve, a trace or an experiment
  * @param x the axis, as {@code KEY=VALUES}
+ * @param y the second axis, which makes it a map
  * @param logarithmic whether to draw the axis logarithmically, wherever its points come from
  * @param lines each as {@code NAME:KEY=VALUE,...}
  */
 public record CurveRequest(
     Argument inputs,
     @Nullable String x,
+    @Nullable String y,
     boolean logarithmic,
     List<String> lines,
     @Nullable String metric,
     @Nullable Integer seeds) {
 
   public static final String X = "--x";
+  public static final String Y = "--y";
   public static final String LINE = "--line";
   public static final String USUAL_METRIC = "slowest";
   public static final int USUAL_SEEDS = 10;
@@ -96,10 +99,29 @@ public record CurveRequest(
             ? written.map(CurvePlan::policies).orElse(List.of(Policy.UNCHANGED))
             : policies;
     String experiment = written.map(CurvePlan::experiment).orElse(inputs.typed());
-    String title =
-        written.map(CurvePlan::title).orElse(title(program, what) + " by " + axis.words());
+    CurvePlan.Rows rows = written.map(CurvePlan::map).orElse(null);
+    if (y != null) {
+      rows = new CurvePlan.Rows(Axis.parse(Y, y), rows == null ? List.of() : rows.panels());
+    }
+    String over = axis.words() + (rows == null ? "" : " and " + rows.y().words());
+    String title = written.map(CurvePlan::title).orElse(title(program, what) + " by " + over);
     return new CurvePlan(
-        title, experiment, logarithmic ? axis.withLogarithmic(true) : axis, drawn, what, wanted);
+        title,
+        experiment,
+        logarithmic ? axis.withLogarithmic(true) : axis,
+        drawn,
+        what,
+        wanted,
+        rows);
+  }
+
+  /** What an error calls the axis that sets a key. */
+  String source(CurvePlan plan, String key) {
+    CurvePlan.Rows rows = plan.map();
+    if (rows == null || plan.axis().sets(key)) {
+      return x == null ? "x axis" : X;
+    }
+    return !rows.y().sets(key) ? "panels" : y == null ? "y axis" : Y;
   }
 
   private boolean namesCapture() {

@@ -19,6 +19,7 @@ public final class CurveStudy {
 
   private final Optional<ProcessSpec> program;
   private final CurvePlan plan;
+  private final String definition;
   private final Sampling sampling;
   private final boolean overMemory;
   private final List<String> metrics;
@@ -46,10 +47,11 @@ public final class CurveStudy {
     program = written.isEmpty() && request.x() == null ? request.program() : Optional.empty();
     plan = request.plan(written, program);
     ExperimentReader base = request.inputs().reader(plan.experiment());
+    definition = plan.map() == null ? "" : base.flat();
     List<Combination> combinations =
         plan.combinations(
             base,
-            request.x() == null ? "x axis" : CurveRequest.X,
+            key -> request.source(plan, key),
             request.lines().isEmpty() ? "line" : CurveRequest.LINE);
     combinations.stream()
         .flatMap(each -> base.kernelNotes(each.values()).stream())
@@ -72,6 +74,8 @@ public final class CurveStudy {
     runs =
         new ScaledCurve(
             plan,
+            plan.points(),
+            plan.layout(),
             combinations,
             runner,
             new MetricsReduction<>(this::keeps, this::reading),
@@ -111,10 +115,14 @@ public final class CurveStudy {
   public CurveResult run() throws InterruptedException {
     ScaledStudy.Answer answer = runs.runner().reusingRuntimes(this::measure);
     String name = runs.combinations().get(0).experiment().name();
+    WorkloadRuns measured = new WorkloadRuns(name, answer.sides());
     return new CurveResult(
-        plan,
-        new ComparisonResult(List.of(new WorkloadRuns(name, answer.sides())), 0, metrics),
-        overMemory ? program : Optional.empty(),
+        runs.layout()
+            .<CurveResult.View>map(layout -> MapView.of(plan, layout, measured, definition))
+            .orElseGet(
+                () -> new LinesView(plan, measured, overMemory ? program : Optional.empty())),
+        plan.metric(),
+        new ComparisonResult(List.of(measured), 0, metrics),
         runs.error(answer),
         budgeted == null ? null : answer.sizing());
   }

@@ -156,8 +156,14 @@ public record RatioMap(
         title, experiment, metric, unit, better, xAxis, yAxis, further, panels, others);
   }
 
+  /** Says where each side loses. There is a line for each side that is compared with the first. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public List<String> answer() {
+    return MapAnswer.of(this);
+  }
+
   /** The lines that explain the grades. */
-  @JsonProperty
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public List<String> grades() {
     return GradeText.lines(cells().flatMap(cell -> Stream.ofNullable(cell.grade())).toList());
   }

@@ -17,10 +17,14 @@ import org.jspecify.annotations.Nullable;
  * A curve as a question of a {@link ScaledStudy}. Only some of its points are repeated at the
  * second size.
  *
+ * @param points of one line
+ * @param layout present for a map
  * @param ended is told the divisor of each run that ends
  */
 record ScaledCurve(
     CurvePlan plan,
+    List<Axis.Point> points,
+    Optional<MapLayout> layout,
     List<Combination> combinations,
     Runner runner,
     MetricsReduction<Reading> kept,
@@ -81,37 +85,48 @@ record ScaledCurve(
         });
   }
 
-  /** Each two lines at each point, or the two ends of a single line. */
+  /** Each two lines at each point, the two ends of a single line, or the cells of a map. */
   @Override
   public List<Pair> pairs(List<Side> sides) throws InterruptedException {
     if (!sides.get(0).runs().get(0).figures().containsKey(plan.metric())) {
       MetricNames.check(
           List.of(plan.metric()), Stream.ofNullable(sides.get(0).experiment()), runner);
     }
-    int columns = plan.axis().points().size();
+    int columns = points.size();
     if (sides.size() == columns) {
       return List.of(new Pair(0, columns - 1, plan.metric(), "along the curve"));
+    }
+    if (layout.isPresent()) {
+      return IntStream.range(columns, sides.size()).mapToObj(i -> pair(i % columns, i)).toList();
     }
     List<Pair> pairs = new ArrayList<>();
     for (int base = 0; base < sides.size(); base++) {
       for (int other = base + columns; other < sides.size(); other += columns) {
-        String label =
-            "from %s to %s at %s"
-                .formatted(
-                    plan.policies().get(base / columns).name(),
-                    plan.policies().get(other / columns).name(),
-                    plan.axis().points().get(base % columns).label());
-        pairs.add(new Pair(base, other, plan.metric(), label));
+        pairs.add(pair(base, other));
       }
     }
     return pairs;
   }
 
-  /** The first, the middle and the last point of each line. */
+  private Pair pair(int base, int other) {
+    String label =
+        "from %s to %s at %s"
+            .formatted(
+                plan.policies().get(base / points.size()).name(),
+                plan.policies().get(other / points.size()).name(),
+                points.get(base % points.size()).label());
+    return new Pair(base, other, plan.metric(), label);
+  }
+
+  /** The first, the middle and the last point of each line, or the corners of a map. */
   @Override
   public boolean checks(int side) {
-    int columns = plan.axis().points().size();
-    return List.of(0, columns / 2, columns - 1).contains(side % columns);
+    int columns = points.size();
+    return layout
+        .map(map -> map.x().values().size())
+        .map(row -> List.of(0, row - 1, columns - row, columns - 1))
+        .orElse(List.of(0, columns / 2, columns - 1))
+        .contains(side % columns);
   }
 
   /** Compares the values at both sizes; null if there was only one. */
@@ -120,21 +135,18 @@ record ScaledCurve(
     if (second == null) {
       return null;
     }
-    int columns = plan.axis().points().size();
-    List<Confirmed> points = new ArrayList<>();
+    int columns = points.size();
+    List<Confirmed> both = new ArrayList<>();
     for (int index : confirmed()) {
-      points.add(
+      both.add(
           new Confirmed(
               plan.policies().get(index / columns).name(),
-              plan.axis().points().get(index % columns).label(),
+              points.get(index % columns).label(),
               value(answer.sides().get(index)),
               value(answer.checked().get(index))));
     }
     return new ScaleError(
-        answer.sizing().scale(),
-        second,
-        worst(points).map(Confirmed::difference).orElse(null),
-        points);
+        answer.sizing().scale(), second, worst(both).map(Confirmed::difference).orElse(null), both);
   }
 
   private static Optional<Confirmed> worst(List<Confirmed> points) {

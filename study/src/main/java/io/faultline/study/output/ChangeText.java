@@ -34,10 +34,12 @@ public final class ChangeText {
     if (factor < 1.0005) {
       return "no change";
     }
-    return (factor >= LEAST_FACTOR
-            ? rounded(factor) + " times"
-            : rounded(100 * (factor - 1)) + " %")
-        + direction(ratio);
+    return size(factor) + direction(ratio);
+  }
+
+  /** A factor of at least 1, such as {@code 12 %} or {@code 3.1 times}. */
+  public static String size(double factor) {
+    return factor >= LEAST_FACTOR ? rounded(factor) + " times" : rounded(100 * (factor - 1)) + " %";
   }
 
   /** For a narrow column, such as {@code 1.3x slower}. */

@@ -52,6 +52,7 @@ public enum ResultFiles {
       begins("curve\\.json", "\\{\\s+\"title\" : \"[^\n]*\",\\s+\"experiment\" : "),
       beside("curve\\.txt", "curve.json"),
       begins("curve\\.csv", "x,stated,line,[^,\n]+,low,high,seeds[,\r\n]"),
+      begins("curve\\.csv", "[^\n]*,first,second,metric,first_mean,second_mean,ratio,"),
       chart("curve\\.svg"),
       chart("major-faults\\.svg")),
   /** The long table, which several commands write. */

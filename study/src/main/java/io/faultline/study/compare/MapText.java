@@ -1,0 +1,169 @@
+package io.faultline.study.compare;
+
+import io.faultline.study.compare.RatioMap.Cell;
+import io.faultline.study.compare.RatioMap.Verdict;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.output.Block;
+import io.faultline.study.output.Failures;
+import io.faultline.study.output.Figures;
+import io.faultline.study.output.Terminal;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A map for a terminal: the answer, the panels and a legend. */
+public final class MapText {
+
+  /** The lines that the panels may take if the answer is to stay on the screen. */
+  private static final int SCREEN_LINES = 26;
+
+  /** In a pipe or a file, panels are put side by side up to this width. */
+  private static final int PAGE_WIDTH = 120;
+
+  private static final int MOST_NOTES = 3;
+
+  private final RatioMap map;
+
+  /** Those that occur, the best first. */
+  private final List<Grade.Level> levels;
+
+  private MapText(RatioMap map) {
+    this.map = map;
+    this.levels =
+        map.cells()
+            .flatMap(cell -> Stream.ofNullable(cell.grade()))
+            .map(Grade::level)
+            .distinct()
+            .sorted()
+            .toList();
+  }
+
+  /** The text, without the lines of {@link RatioMap#grades}. */
+  public static String render(RatioMap map, Terminal terminal) {
+    return new MapText(map).render(terminal);
+  }
+
+  private String render(Terminal terminal) {
+    int width = terminal.equals(Terminal.UNBOUNDED) ? PAGE_WIDTH : terminal.width();
+    MapGrid full = new MapGrid(map, cell -> List.of(ratio(cell), interval(cell)), width);
+    List<String> tall = full.lines();
+    List<String> brief = new MapGrid(map, cell -> List.of(ratio(cell)), width).lines();
+    boolean hasRoom =
+        terminal.equals(Terminal.UNBOUNDED)
+            || (!full.splitsPanels()
+                && (tall.size() <= SCREEN_LINES || brief.size() > SCREEN_LINES));
+    boolean intervals = hasRoom && map.cells().anyMatch(cell -> !interval(cell).isEmpty());
+    return new Block.Sentences(map.answer()).in(terminal)
+        + "\n"
+        + new Block.Sentences(List.of(map.title())).in(terminal)
+        + String.join("\n", intervals ? tall : brief)
+        + "\n\n"
+        + new Block.Sentences(legend(intervals)).in(terminal)
+        + new Block.Sentences(notes()).in(terminal);
+  }
+
+  /** The seeds of the cells, such as "10" or "5 to 40". */
+  static String seeds(RatioMap map) {
+    IntSummaryStatistics seeds = map.cells().mapToInt(Cell::seeds).summaryStatistics();
+    return (seeds.getMin() < seeds.getMax() ? seeds.getMin() + " to " : "") + seeds.getMax();
+  }
+
+  private List<String> legend(boolean intervals) {
+    List<String> keys = new ArrayList<>();
+    if (map.panels().stream().anyMatch(panel -> !panel.boundary().isEmpty())) {
+      keys.add("Lines bound where a side " + map.loses() + ".");
+    }
+    List<String> signs = new ArrayList<>();
+    for (Verdict verdict : List.of(Verdict.ALIKE, Verdict.UNDECIDED)) {
+      if (map.cells().anyMatch(cell -> cell.verdict() == verdict)) {
+        signs.add(sign(verdict) + " " + verdict);
+      }
+    }
+    levels.stream().skip(1).forEach(level -> signs.add(sign(level) + " " + level));
+    if (!signs.isEmpty()) {
+      keys.add("Signs: " + String.join(", ", signs) + ".");
+    }
+    if (!levels.isEmpty()) {
+      keys.add((levels.size() == 1 ? "All cells are " : "The rest is ") + levels.get(0) + ".");
+    }
+    String seeds = seeds(map);
+    String what =
+        "Ratio of %s over %s %s%s."
+            .formatted(
+                map.metric(),
+                seeds,
+                seeds.equals("1") ? "seed" : "seeds",
+                intervals ? ", above its 95 % confidence interval" : "");
+    return keys.isEmpty() ? List.of(what) : List.of(what, String.join(" ", keys));
+  }
+
+  private List<String> notes() {
+    Map<String, Long> counts =
+        map.cells()
+            .flatMap(cell -> Stream.ofNullable(cell.note()))
+            .collect(
+                Collectors.groupingBy(
+                    Failures::oneLine, LinkedHashMap::new, Collectors.counting()));
+    List<String> notes = new ArrayList<>();
+    counts.entrySet().stream()
+        .limit(MOST_NOTES)
+        .forEach(
+            note ->
+                notes.add(
+                    "No ratio in %s: %s."
+                        .formatted(Figures.count(note.getValue(), "cell"), note.getKey())));
+    if (counts.size() > MOST_NOTES) {
+      notes.add("The CSV and JSON output have the reasons for the other cells.");
+    }
+    return notes;
+  }
+
+  private String ratio(Cell cell) {
+    Grade grade = cell.grade();
+    String signs =
+        sign(cell.verdict())
+            + (grade == null || grade.level() == levels.get(0) ? "" : sign(grade.level()));
+    // The figures of a column stay below each other, whatever their signs.
+    return " " + figure(cell) + signs + " ".repeat((levels.size() > 1 ? 2 : 1) - signs.length());
+  }
+
+  private static String figure(Cell cell) {
+    Double ratio = cell.ratio();
+    Double first = cell.first();
+    Double second = cell.second();
+    if (ratio != null) {
+      return Figures.decimal(ratio, ratio < 0.095 ? 3 : ratio < 9.995 ? 2 : ratio < 99.95 ? 1 : 0);
+    } else if (first == null || second == null) {
+      return cell.verdict().isLoss() ? "kill" : "-";
+    }
+    return first > 0 ? "n/0" : second > 0 ? "0/n" : "0/0";
+  }
+
+  private static String interval(Cell cell) {
+    return cell.low() == null && cell.high() == null
+        ? ""
+        : end(cell.low(), "0") + "-" + end(cell.high(), "inf");
+  }
+
+  private static String end(@Nullable Double ratio, String unbounded) {
+    if (ratio == null) {
+      return unbounded;
+    }
+    return ratio < 0.995
+        ? Figures.decimal(ratio, 2).substring(1)
+        : Figures.decimal(ratio, ratio < 9.95 ? 1 : 0);
+  }
+
+  private static String sign(Verdict verdict) {
+    return verdict == Verdict.UNDECIDED ? "?" : verdict == Verdict.ALIKE ? "=" : "";
+  }
+
+  private static String sign(Grade.Level level) {
+    return level == Grade.Level.TENTATIVE ? "*" : "!";
+  }
+}
