@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.config.ConfigError;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What can be typed for a curve's horizontal axis. */
@@ -71,10 +72,51 @@ class AxisTest {
   }
 
   @Test
+  void aNamedQuantityKeepsItsPosition() {
+    Axis axis = Axis.parse("--x", "think=fast:10us,\"slow, a=<b\":2ms");
+
+    assertThat(axis.numeric()).isTrue();
+    assertThat(axis.points())
+        .containsExactly(
+            new Axis.Point(10, "fast", Map.of("think", "10us")),
+            new Axis.Point(2000, "slow, a=<b", Map.of("think", "2ms")));
+  }
+
+  @Test
+  void otherValuesStandInTheOrderInWhichTheyAreGiven() {
+    Axis axis = Axis.parse("--x", "k=8MiB,max,class:my.Own,mine:class:my.Own,{a:1},o:{a:1,b:2}");
+
+    assertThat(axis.numeric()).isFalse();
+    assertThat(axis.points())
+        .containsExactly(
+            new Axis.Point(0, "8MiB", Map.of("k", "8MiB")),
+            new Axis.Point(1, "max", Map.of("k", "max")),
+            new Axis.Point(2, "class:my.Own", Map.of("k", "class:my.Own")),
+            new Axis.Point(3, "mine", Map.of("k", "class:my.Own")),
+            new Axis.Point(4, "{a:1}", Map.of("k", "{a:1}")),
+            new Axis.Point(5, "o", Map.of("k", "{a:1,b:2}")));
+    assertThat(Axis.parse("--x", "k=slow:9,fast:1").numeric()).isFalse();
+    assertThat(inFile("points = [{ name = b, set = [] }, { name = a, set = [] }]").points())
+        .extracting(Axis.Point::label)
+        .containsExactly("b", "a");
+  }
+
+  @Test
   void whatIsNoAxisIsRefused() {
     for (String wrong :
         new String[] {
-          "a", "a=1", "a=2,1", "a=1,x", "a=0..1/1", "a=0..10/4log", "a=1KiB..4ms/3", "a=1ms,2KiB"
+          "a",
+          "a=",
+          "a=2,1",
+          "a=1,,2",
+          "a=1..4",
+          "a=n:1,n:2",
+          "a=n:,m:2",
+          "a=x,x",
+          "a=0..1/1",
+          "a=0..10/4log",
+          "a=1KiB..4ms/3",
+          "a=1ms,2KiB"
         }) {
       assertThatThrownBy(() -> Axis.parse("--x", wrong)).as(wrong).isInstanceOf(ConfigError.class);
     }

@@ -23,6 +23,7 @@ public final class CurveStudy {
   private final Sampling sampling;
   private final boolean overMemory;
   private final List<String> metrics;
+  private final List<String> ofCauses;
   private final Scales scales;
   private final boolean mayGrow;
   private final ScaledCurve runs;
@@ -69,6 +70,7 @@ public final class CurveStudy {
             ? MemoryCurve.METRICS
             : PressureMetrics.withKills(List.of(plan.metric(), CaptureSummary.FAITHFUL));
     MetricNames.checkSpelling(plan.metric(), combinations.get(0).experiment());
+    ofCauses = plan.map() == null ? List.of() : LossCause.metricsFor(plan.metric());
     scales = scales(plan, combinations, scale, tell);
     mayGrow = scale.divisor() == null;
     runs =
@@ -89,6 +91,7 @@ public final class CurveStudy {
 
   private boolean keeps(String metric) {
     return metrics.contains(metric)
+        || ofCauses.contains(metric)
         || (metric.equals(SideGrades.LENGTH) && Metrics.unit(plan.metric()) == Unit.RATE);
   }
 

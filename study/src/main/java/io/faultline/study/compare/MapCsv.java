@@ -8,6 +8,7 @@ import io.faultline.study.output.Stamp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ public final class MapCsv {
                 cell.verdict().toString(),
                 Grade.cell(cell.grade()),
                 cell.typicalSeed(),
-                cell.cause(),
+                Optional.ofNullable(cell.cause()).map(LossCause::word).orElse(null),
                 cell.note()));
         table.row(row);
       }

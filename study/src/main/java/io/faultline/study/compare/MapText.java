@@ -32,8 +32,13 @@ public final class MapText {
   /** Those that occur, the best first. */
   private final List<Grade.Level> levels;
 
+  /** Those that occur. A cell shows the first as "a", and so on. */
+  private final List<LossCause> causes;
+
   private MapText(RatioMap map) {
     this.map = map;
+    this.causes =
+        map.cells().flatMap(cell -> Stream.ofNullable(cell.cause())).distinct().sorted().toList();
     this.levels =
         map.cells()
             .flatMap(cell -> Stream.ofNullable(cell.grade()))
@@ -110,6 +115,15 @@ public final class MapText {
                 Collectors.groupingBy(
                     Failures::oneLine, LinkedHashMap::new, Collectors.counting()));
     List<String> notes = new ArrayList<>();
+    if (!causes.isEmpty()) {
+      notes.add(
+          causes.stream()
+              .map(cause -> sign(cause) + " " + cause.label())
+              .collect(Collectors.joining(", ", "Causes: ", ".")));
+    }
+    if (!map.marks().isEmpty()) {
+      notes.add(marks());
+    }
     counts.entrySet().stream()
         .limit(MOST_NOTES)
         .forEach(
@@ -123,10 +137,30 @@ public final class MapText {
     return notes;
   }
 
+  /** Names the cell that is nearest to each mark. */
+  private String marks() {
+    Map<String, List<String>> byCell = new LinkedHashMap<>();
+    for (RatioMap.Mark mark : map.marks()) {
+      String cell = nearest(map.xAxis(), mark.x()) + ", " + nearest(map.yAxis(), mark.y());
+      byCell.computeIfAbsent(cell, first -> new ArrayList<>()).add(mark.label());
+    }
+    return byCell.entrySet().stream()
+        .map(each -> String.join(", ", each.getValue()) + " (" + each.getKey() + ")")
+        .collect(Collectors.joining("; ", "Nearest cells (x, y): ", "."));
+  }
+
+  private static String nearest(MapLayout.Dimension axis, @Nullable Double index) {
+    int last = axis.values().size() - 1;
+    return index == null
+        ? "any"
+        : axis.values().get((int) Math.max(0, Math.min(last, Math.round(index)))).name();
+  }
+
   private String ratio(Cell cell) {
     Grade grade = cell.grade();
+    LossCause cause = cell.cause();
     String signs =
-        sign(cell.verdict())
+        (cause == null ? sign(cell.verdict()) : sign(cause))
             + (grade == null || grade.level() == levels.get(0) ? "" : sign(grade.level()));
     // The figures of a column stay below each other, whatever their signs.
     return " " + figure(cell) + signs + " ".repeat((levels.size() > 1 ? 2 : 1) - signs.length());
@@ -157,6 +191,10 @@ public final class MapText {
     return ratio < 0.995
         ? Figures.decimal(ratio, 2).substring(1)
         : Figures.decimal(ratio, ratio < 9.95 ? 1 : 0);
+  }
+
+  private String sign(LossCause cause) {
+    return Character.toString('a' + causes.indexOf(cause));
   }
 
   private static String sign(Verdict verdict) {
