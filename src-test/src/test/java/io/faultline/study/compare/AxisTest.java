@@ -102,6 +102,14 @@ class AxisTest {
   }
 
   @Test
+  void aCurveFileNamesValuesAsASweepDoes() {
+    assertThat(inFile("keys = [k], values = [6.10, { name = \"a, b\", value { c = 1 } }]").points())
+        .containsExactly(
+            new Axis.Point(0, "6.10", Map.of("k", "6.10")),
+            new Axis.Point(1, "a, b", Map.of("k", "{\"c\":1}")));
+  }
+
+  @Test
   void whatIsNoAxisIsRefused() {
     for (String wrong :
         new String[] {

@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -108,5 +110,72 @@ class SequentialTestTest {
     }
 
     assertThat(found).isLessThanOrEqualTo(20);
+  }
+
+  /** A map of one row, which can afford so many seeds in all its cells together. */
+  private static final class Row implements SequentialTest.Study, SequentialTest.Cells {
+
+    private final List<Times> cells;
+    private final int budget;
+    private int[] seeds = {};
+    private double[] shares = {};
+
+    Row(int budget, Times... cells) {
+      this.cells = List.of(cells);
+      this.budget = budget;
+    }
+
+    @Override
+    public int affordable(int seeds) {
+      return budget / cells.size();
+    }
+
+    @Override
+    public List<Integer> neighbors(int cell) {
+      return Stream.of(cell - 1, cell + 1).filter(i -> i >= 0 && i < cells.size()).toList();
+    }
+
+    @Override
+    public boolean affords(int[] seeds) {
+      return Arrays.stream(seeds).sum() <= budget;
+    }
+
+    @Override
+    public List<Effect> look(int seeds, double shareOfLevel) {
+      return cells.stream().map(cell -> cell.look(seeds, shareOfLevel).get(0)).toList();
+    }
+
+    @Override
+    public List<Effect> look(int[] seeds, double[] sharesOfLevel) {
+      this.seeds = seeds.clone();
+      this.shares = sharesOfLevel.clone();
+      return IntStream.range(0, seeds.length)
+          .mapToObj(i -> cells.get(i).look(seeds[i], sharesOfLevel[i]).get(0))
+          .toList();
+    }
+  }
+
+  /** A loss, an open cell beside it, a settled cell and another open one. */
+  private static Row spent(int budget, int most) throws InterruptedException {
+    Times open =
+        new Times(
+            IntStream.range(0, 160).mapToDouble(i -> 1 + i % 2).toArray(),
+            IntStream.range(0, 160).mapToDouble(i -> 2 - i % 2).toArray());
+    Row row = new Row(budget, lognormal(1, 160, 2, 0.02), open, lognormal(1, 160, 1, 0.005), open);
+    SequentialTest.run(row, row, most);
+    return row;
+  }
+
+  @Test
+  void aMapGivesFurtherSeedsToOpenCellsAndFirstToThoseAtTheBoundary() throws InterruptedException {
+    assertThat(spent(25, 160).seeds).containsExactly(5, 10, 5, 5);
+    assertThat(spent(55, 160).seeds).containsExactly(5, 40, 5, 5);
+    assertThat(spent(60, 160).seeds).containsExactly(5, 40, 5, 10);
+    assertThat(spent(1000, 16).seeds).containsExactly(5, 16, 5, 16);
+  }
+
+  @Test
+  void eachLookAtACellHalvesItsOwnShareOfTheLevel() throws InterruptedException {
+    assertThat(spent(60, 160).shares).containsExactly(0.5, 0.0625, 0.5, 0.25);
   }
 }

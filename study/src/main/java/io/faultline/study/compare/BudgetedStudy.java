@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
 import io.faultline.study.compare.ScaledStudy.Answer;
 import io.faultline.study.compare.ScaledStudy.Pair;
 import io.faultline.study.compare.WorkloadRuns.Side;
@@ -8,7 +9,11 @@ import io.faultline.study.runs.Budget;
 import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
@@ -68,11 +73,16 @@ final class BudgetedStudy {
     List<Pair> pairs = study.question.pairs(pilot.sides());
     stepsOfRun.set((long) (LONGEST_RUN * allowed.steps()));
     Search search = new Search(mayGrow ? grown(pilot) : pilot, pairs);
-    List<Effect> effects = SequentialTest.run(search);
+    Optional<MapLayout> layout = study.question.layout();
+    List<Effect> effects =
+        layout.isPresent()
+            ? SequentialTest.run(search, new Cells(search, layout.get()), most.seeds())
+            : SequentialTest.run(search);
     if (search.sides.stream().anyMatch(BudgetedStudy::wasStopped)) {
       throw noAnswer(search.divisor, true, LONGEST_RUN);
     }
-    return checked(search, doubts(effects, search));
+    // A map shows which of its cells are open or have no value, and the others still hold.
+    return checked(search, layout.isPresent() ? new ArrayList<>() : doubts(effects, search));
   }
 
   /** Makes the first round, and ends the study unless the fewest rounds fit. */
@@ -136,6 +146,7 @@ final class BudgetedStudy {
     private final double spentBefore;
     private List<Side> sides;
     private int rounds = 1;
+    private double spentOnRounds;
 
     Search(Pilot pilot, List<Pair> pairs) {
       this.pilot = pilot;
@@ -143,11 +154,12 @@ final class BudgetedStudy {
       this.divisor = pilot.runs().divisor;
       this.spentBefore = budget.shareSpent() - pilot.cost();
       this.sides = pilot.sides();
+      this.spentOnRounds = budget.shareSpent() - spentBefore;
     }
 
     /** The mean cost of a round. */
     double cost() {
-      return (budget.shareSpent() - spentBefore) / rounds;
+      return spentOnRounds / rounds;
     }
 
     /** The cost of a round at a second size. */
@@ -168,7 +180,72 @@ final class BudgetedStudy {
     public List<Effect> look(int seeds, double shareOfLevel) throws InterruptedException {
       sides = measured(pilot.runs(), ScaledStudy.ALL, seeds, shareOfLevel);
       rounds = seeds;
+      spentOnRounds = budget.shareSpent() - spentBefore;
       return ScaledStudy.effects(pairs, sides);
+    }
+  }
+
+  /** Continues the rounds of a map cell by cell. */
+  private final class Cells implements SequentialTest.Cells {
+
+    private final Search search;
+    private final MapLayout layout;
+
+    /** The mean cost of a seed of each side, since the last look. */
+    private final Map<Integer, Double> costs = new HashMap<>();
+
+    Cells(Search search, MapLayout layout) {
+      this.search = search;
+      this.layout = layout;
+    }
+
+    @Override
+    public List<Integer> neighbors(int cell) {
+      return layout.neighbors(cell);
+    }
+
+    @Override
+    public boolean affords(int[] seeds) {
+      int[] wanted = ofSides(seeds);
+      double cost = search.checkCost(Scales.of(search.divisor).confirmation());
+      for (int side = 0; side < wanted.length; side++) {
+        int more = wanted[side] - seedsOf(side);
+        cost += more == 0 ? 0 : more * costs.computeIfAbsent(side, this::costOfSeed);
+      }
+      return cost <= left();
+    }
+
+    @Override
+    public List<Effect> look(int[] seeds, double[] sharesOfLevel) throws InterruptedException {
+      int[] wanted = ofSides(seeds);
+      double[] shares = new double[wanted.length];
+      Arrays.fill(shares, 1);
+      for (int cell = 0; cell < seeds.length; cell++) {
+        shares[search.pairs.get(cell).other()] = sharesOfLevel[cell];
+      }
+      search.sides = search.pilot.runs().measure(side -> seeds(wanted[side]), side -> shares[side]);
+      costs.clear();
+      return ScaledStudy.effects(search.pairs, search.sides);
+    }
+
+    /** A base has the most seeds of any of its cells. */
+    private int[] ofSides(int[] ofCells) {
+      int[] seeds = new int[search.sides.size()];
+      for (int cell = 0; cell < ofCells.length; cell++) {
+        Pair pair = search.pairs.get(cell);
+        seeds[pair.other()] = ofCells[cell];
+        seeds[pair.base()] = Math.max(seeds[pair.base()], ofCells[cell]);
+      }
+      return seeds;
+    }
+
+    private int seedsOf(int side) {
+      return search.sides.get(side).runs().size() / most.interleavings();
+    }
+
+    private double costOfSeed(int side) {
+      List<Experiment> made = search.pilot.runs().runs(side, seeds(seedsOf(side)));
+      return made.stream().mapToDouble(budget::shareOf).sum() / seedsOf(side);
     }
   }
 

@@ -3,8 +3,12 @@ package io.faultline.study.compare;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigValue;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.KernelKeys;
@@ -182,7 +186,7 @@ public record CurvePlan(
   private static Axis points(String source, Config x) {
     String name = x.getString("name");
     if (!x.hasPath("points")) {
-      return Axis.over(source, name, x.getStringList("keys"), x.getString("values"));
+      return Axis.over(source, name, x.getStringList("keys"), values(x));
     }
     List<Axis.Point> points = new ArrayList<>();
     boolean numeric = true;
@@ -197,6 +201,35 @@ public record CurvePlan(
               Policy.values(source, point.getStringList("set"))));
     }
     return numeric ? new Axis(name, "", false, points) : Axis.inOrder(name, points);
+  }
+
+  /** The values as they would be typed. A list may name them as that of a sweep does. */
+  private static String values(Config x) {
+    if (!(x.getValue("values") instanceof ConfigList list)) {
+      return x.getString("values");
+    }
+    List<String> values = new ArrayList<>();
+    for (ConfigValue element : list) {
+      if (element instanceof ConfigObject object
+          && object.keySet().equals(Set.of("name", "value"))) {
+        Config named = object.toConfig();
+        String name = named.getString("name").replace('"', '\'');
+        values.add("\"" + name + "\":" + typed(named.getValue("value")));
+      } else {
+        values.add(typed(element));
+      }
+    }
+    return String.join(",", values);
+  }
+
+  /** A scalar keeps its text, so that the kernel 6.10 does not become 6.1. */
+  private static String typed(ConfigValue value) {
+    String rendered = value.render(ConfigRenderOptions.concise());
+    if (value instanceof ConfigObject || value instanceof ConfigList || value.unwrapped() == null) {
+      return rendered;
+    }
+    String text = value.atKey("it").getString("it");
+    return text.matches("[\\p{L}0-9._ -]+") ? text : rendered;
   }
 
   private static void allow(String source, String where, Config section, Set<String> keys) {

@@ -111,6 +111,22 @@ public record MapLayout(Dimension x, Dimension y, List<Value> lines, List<Dimens
     return all;
   }
 
+  /** The cells that share an edge with one, by their indexes in the whole map. */
+  List<Integer> neighbors(int cell) {
+    int columns = x.values().size();
+    int row = cell % cellsOfPanel() / columns;
+    List<Integer> neighbors = new ArrayList<>();
+    for (int step : new int[] {-1, 1}) {
+      if (cell % columns + step >= 0 && cell % columns + step < columns) {
+        neighbors.add(cell + step);
+      }
+      if (row + step >= 0 && row + step < y.values().size()) {
+        neighbors.add(cell + step * columns);
+      }
+    }
+    return neighbors;
+  }
+
   int cellsOfPanel() {
     return x.values().size() * y.values().size();
   }

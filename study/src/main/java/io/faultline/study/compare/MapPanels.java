@@ -25,7 +25,10 @@ final class MapPanels {
     int ofLine = layout.placesOfLine();
     return Difference.corrected(
         IntStream.range(ofLine, sides.size())
-            .mapToObj(i -> Difference.of(sides.get(i % ofLine), sides.get(i), metric))
+            .mapToObj(
+                i ->
+                    Difference.of(
+                        sides.get(i % ofLine).asBaseOf(sides.get(i)), sides.get(i), metric))
             .toList());
   }
 

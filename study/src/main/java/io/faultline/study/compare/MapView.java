@@ -64,6 +64,11 @@ record MapView(
   }
 
   @Override
+  public List<String> sentences(Sizing sizing) {
+    return sizing.sentences(MapText.seeds(map));
+  }
+
+  @Override
   public List<String> grades() {
     return map.grades();
   }

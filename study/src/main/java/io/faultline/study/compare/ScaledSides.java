@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** The sides of a study at one size. More seeds cost only the runs that are missing. */
@@ -32,16 +34,22 @@ final class ScaledSides {
 
   /** Lets idle threads start what {@link #measure} will need. */
   void expect(IntPredicate which, Sampling sampling) {
-    runs.expect(runs(which, sampling).stream());
+    runs.expect(runs(samplings(which, sampling)).stream());
   }
 
   /** A side for each combination. Those that are not chosen have no runs. */
   List<Side> measure(IntPredicate which, Sampling sampling, double shareOfLevel)
       throws InterruptedException {
-    Iterator<Reading> readings = runs.get(runs(which, sampling)).iterator();
+    return measure(samplings(which, sampling), side -> shareOfLevel);
+  }
+
+  /** The same where each side has its own runs, and its own share of the level. */
+  List<Side> measure(IntFunction<Sampling> sampling, IntToDoubleFunction shareOfLevel)
+      throws InterruptedException {
+    Iterator<Reading> readings = runs.get(runs(sampling)).iterator();
     List<Side> sides = new ArrayList<>();
     for (Combination each : scaled) {
-      int count = which.test(sides.size()) ? sampling.runs() : 0;
+      int count = sampling.apply(sides.size()).runs();
       sides.add(
           new Side(
               each.values(),
@@ -49,7 +57,7 @@ final class ScaledSides {
               IntStream.range(0, count).mapToObj(run -> readings.next()).toList(),
               null,
               hidden(full.get(sides.size()).experiment()),
-              shareOfLevel));
+              shareOfLevel.applyAsDouble(sides.size())));
     }
     return sides;
   }
@@ -64,8 +72,19 @@ final class ScaledSides {
         : Set.of(Unrecorded.SCALED);
   }
 
-  private List<Experiment> runs(IntPredicate which, Sampling sampling) {
-    return WorkloadRuns.runs(
-        IntStream.range(0, scaled.size()).filter(which).mapToObj(scaled::get).toList(), sampling);
+  /** The runs of one side. */
+  List<Experiment> runs(int side, Sampling sampling) {
+    return sampling.of(scaled.get(side).experiment());
+  }
+
+  private List<Experiment> runs(IntFunction<Sampling> sampling) {
+    return IntStream.range(0, scaled.size())
+        .boxed()
+        .flatMap(side -> runs(side, sampling.apply(side)).stream())
+        .toList();
+  }
+
+  private static IntFunction<Sampling> samplings(IntPredicate which, Sampling sampling) {
+    return side -> which.test(side) ? sampling : new Sampling(0, 1);
   }
 }

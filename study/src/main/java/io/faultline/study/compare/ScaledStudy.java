@@ -29,6 +29,11 @@ final class ScaledStudy {
     /** The differences that make the answer, once each side has a run. */
     List<Pair> pairs(List<Side> sides) throws InterruptedException;
 
+    /** Present if the pairs are the cells of a map, each of which can have its own seeds. */
+    default Optional<MapLayout> layout() {
+      return Optional.empty();
+    }
+
     /** Whether a side is repeated at the second size. */
     default boolean checks(int side) {
       return true;
@@ -43,7 +48,8 @@ final class ScaledStudy {
   record Pair(int base, int other, String metric, String label) {
 
     private Effect effect(List<Side> sides) {
-      return Difference.of(sides.get(base), sides.get(other), metric).effect();
+      return Difference.of(sides.get(base).asBaseOf(sides.get(other)), sides.get(other), metric)
+          .effect();
     }
   }
 
@@ -109,7 +115,9 @@ final class ScaledStudy {
       Effect effect = effects.get(i);
       double change = pair.effect(checked).change();
       if (Double.isFinite(change) && Double.isFinite(effect.change())) {
-        checks.add(Sizing.Check.of(pair, effect, seeds, change, seeds(checked)));
+        checks.add(
+            Sizing.Check.of(
+                pair, effect, sides.get(pair.other()).seeds().size(), change, seeds(checked)));
       } else if (question.checks(pair.other()) && !Double.isNaN(effect.change())) {
         holds &= Sizing.Check.holdsInDirection(effect, change);
       }

@@ -78,6 +78,11 @@ public record Sizing(
 
   /** What was emulated, what the second size gave, and each doubt. */
   public List<String> sentences() {
+    return sentences(String.valueOf(seeds));
+  }
+
+  /** The same with the seeds in words, such as "5 to 40". */
+  List<String> sentences(String used) {
     List<String> sentences = new ArrayList<>();
     for (String doubt : doubts) {
       sentences.add(sentences.isEmpty() ? "The answer is undecided. " + doubt : doubt);
@@ -86,7 +91,7 @@ public record Sizing(
         "%s %s seeds %s%s."
             .formatted(
                 budget == null ? "This is from" : "The budget of " + budget + " was used for",
-                seeds,
+                used,
                 Scales.inWords(scale),
                 scale == 1 ? "" : ", with values for the full size"));
     Integer second = checkScale;

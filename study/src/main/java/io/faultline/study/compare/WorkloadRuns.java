@@ -186,6 +186,23 @@ public record WorkloadRuns(String name, List<Side> sides) {
       return seeds().equals(other.seeds());
     }
 
+    /**
+     * This side as the base of another. Several cells of a map share a base, and a sequential test
+     * looks only at the seeds that it gave to its own cell.
+     */
+    Side asBaseOf(Side other) {
+      return other.shareOfLevel == 1 || other.runs.size() >= runs.size()
+          ? this
+          : new Side(
+              settings,
+              experiment,
+              runs.subList(0, other.runs.size()),
+              refusal,
+              unrecorded,
+              shareOfLevel,
+              repeats);
+    }
+
     /** How a metric differs from that of the base. The model error is known for times only. */
     public Effect effect(Side base, String metric) {
       Rule rule =

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -38,6 +40,7 @@ public final class Budget {
 
   private final long total;
   private final ToLongFunction<Experiment> ofRun;
+  private final Map<String, Long> costs = new HashMap<>();
   private long spent;
   private int stoppedRuns;
   private boolean refused;
@@ -56,6 +59,11 @@ public final class Budget {
   /** The share that so many runs cost even if they emulate nothing. */
   public double shareOfSetup(int runs) {
     return (double) runs * SETUP_STEPS / total;
+  }
+
+  /** The share that a run has cost. It must have been made. */
+  public synchronized double shareOf(Experiment run) {
+    return (double) Objects.requireNonNull(costs.get(run.sha256())) / total;
   }
 
   /** How many runs have exceeded their own budget. */
@@ -94,6 +102,7 @@ public final class Budget {
 
   private synchronized void charge(Cost cost) {
     spent += SETUP_STEPS + cost.steps();
+    costs.put(cost.experiment().sha256(), SETUP_STEPS + cost.steps());
     stoppedRuns += cost.stopped() ? 1 : 0;
     if (worst == null || Cost.ORDER.compare(cost, worst) > 0) {
       worst = cost;
