@@ -43,7 +43,7 @@ public final class RunLengths {
   }
 
   /**
-   * The length of the run that the median page lies in; NaN without a page. Unlike the mean length
+   * The length of the run that contains the median page; NaN without a page. Unlike the mean length
    * of the runs, it is neither raised by one long run nor lowered by a few scattered pages.
    */
   public double typical() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.actors.machine.Interspersion;
 import io.faultline.actors.machine.Interspersion.Deviation;
+import io.faultline.actors.machine.Invariant;
+import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.machine.RunLengths;
 import io.faultline.config.Experiment;
@@ -31,7 +33,10 @@ class InterspersionTest {
       """;
 
   private static MachineReport run(String settings) {
-    return CheckedRun.of(TWO, settings.split(" ", -1));
+    MachineReport report = new Machine(CheckedRun.read(TWO, settings.split(" ", -1))).run();
+    assertThat(report.invariants()).allMatch(Invariant::holds);
+    assertThat(report.killed()).isEmpty();
+    return report;
   }
 
   private static Interspersion layout(MachineReport report) {

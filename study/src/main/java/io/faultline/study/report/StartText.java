@@ -83,7 +83,7 @@ public final class StartText {
       case MEMORY -> "Pages were swapped out while memory was filled. Raise machine.memory.";
       case SMALL -> "There were too few pages for a whole turn.";
       case GAPS ->
-          "The allocator did not hand out slots in one sequence, or untouched pages lie in between.";
+          "The allocator did not hand out slots in one sequence, or some pages were never touched.";
       case WARM_UP -> "A warm-up or a priming process has changed the layout.";
     };
   }
