@@ -77,6 +77,7 @@ record MapView(
   public Map<String, String> files() {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(CurveResult.CSV, MapCsv.of(map, evidence.warnings()));
+    files.put(CurveResult.CHART, MapFigure.svg(map, evidence));
     return files;
   }
 }

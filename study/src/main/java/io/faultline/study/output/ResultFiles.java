@@ -52,9 +52,15 @@ public enum ResultFiles {
       begins("curve\\.json", "\\{\\s+\"title\" : \"[^\n]*\",\\s+\"experiment\" : "),
       beside("curve\\.txt", "curve.json"),
       begins("curve\\.csv", "x,stated,line,[^,\n]+,low,high,seeds[,\r\n]"),
-      begins("curve\\.csv", "[^\n]*,first,second,metric,first_mean,second_mean,ratio,"),
+      mapTable("curve\\.csv"),
+      mapFigure("curve\\.svg"),
       chart("curve\\.svg"),
       chart("major-faults\\.svg")),
+  /** The map of a sweep. */
+  MAP(
+      begins("map\\.json", "\\{\\s+\"title\" : \"[^\n]*\",\\s+\"experiment\" : "),
+      mapTable("map\\.csv"),
+      mapFigure("map\\.svg")),
   /** The long table, which several commands write. */
   LONG(
       begins(
@@ -101,6 +107,9 @@ public enum ResultFiles {
 
   /** The name in the first packet of a Perfetto trace, by which such a file is recognized. */
   public static final String FIRST_TRACK = "Faultline machine";
+
+  /** The class of the root element of a map, by which such a file is recognized. */
+  public static final String MAP_CLASS = "faultline-map";
 
   private static final int BEGINNING = 16_384;
 
@@ -160,6 +169,14 @@ public enum ResultFiles {
 
   private static Kind chart(String name) {
     return begins(name, "<\\?xml [^\n]*\n<!DOCTYPE svg [^\n]*\n<svg font-family=\"sans-serif\" ");
+  }
+
+  private static Kind mapTable(String name) {
+    return begins(name, "[^\n]*,first,second,metric,first_mean,second_mean,ratio,");
+  }
+
+  private static Kind mapFigure(String name) {
+    return begins(name, "<svg class=\"" + MAP_CLASS + "\" ");
   }
 
   private static Kind beside(String name, String json) {
