@@ -4,17 +4,20 @@ import io.faultline.app.console.Invocation;
 import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
 import io.faultline.study.compare.Along;
-import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PatchTable;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.TableFormat;
 import io.faultline.study.hunt.HuntStudy;
 import io.faultline.study.output.Evidence;
+import io.faultline.study.output.Failures;
+import io.faultline.study.output.Json;
 import io.faultline.study.output.ResultDirectory;
+import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
 import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.parts.SweepParts;
 import io.faultline.sweep.results.SweepDirectory;
+import io.faultline.sweep.results.SweepMap;
 import io.faultline.sweep.results.SweepReport;
 import io.faultline.sweep.results.SweepTable;
 import io.faultline.sweep.results.SweepWorkloads;
@@ -26,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -45,6 +50,7 @@ import picocli.CommandLine.Spec;
           + " they are averaged first.",
       "If the experiment is an axis, or with --format, it prints one table of base against"
           + " patched. The first combination of the other axes is the base.",
+      "With --map, it shows where each value of one axis loses against another, over two further axes.",
       "If different models made the runs, it prints the means of each model and tests no difference.",
       "For a directory from tools/record/try-patch, it compares the times of the two kernels."
     },
@@ -54,6 +60,7 @@ import picocli.CommandLine.Spec;
       "  faultline report results",
       "  faultline report results --metric slowest --metric 'tasks.*'",
       "  faultline report results --along readahead",
+      "  faultline report results --map copies,intersperse --out figure",
       "  faultline report results --format mail"
     })
 public final class SweepReportCommand implements Callable<Integer> {
@@ -79,6 +86,30 @@ public final class SweepReportCommand implements Callable<Integer> {
               + " combination is the only baseline.")
   private @Nullable String axis;
 
+  @Option(
+      names = SweepMap.OPTION,
+      paramLabel = "X,Y",
+      description =
+          "Map the ratio of one metric over these two axes, with a panel for each further setting."
+              + " The sides are the values of --along. Without that option, they are those of the only"
+              + " other axis, or else of the readahead setting or kernel. The default metric is the elapsed time.")
+  private @Nullable String mapped;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = {
+        "With --map, write "
+            + SweepMap.FIGURE
+            + " (the figure), "
+            + SweepMap.CSV
+            + " and "
+            + SweepMap.JSON
+            + " to DIR, which may be the sweep's own.",
+        "An earlier map in DIR is replaced. Other files are never overwritten."
+      })
+  private @Nullable String saved;
+
   @Option(names = "--format", paramLabel = "FORMAT", description = TableFormat.HELP)
   private TableFormat format = TableFormat.TABLE;
 
@@ -86,6 +117,10 @@ public final class SweepReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (saved != null && mapped == null) {
+      throw new ConfigError(
+          "--out saves a map, so add --map X,Y; to save a table, redirect the output");
+    }
     Path path = ResultDirectory.path(directory);
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     SweepParts.in(path)
@@ -115,7 +150,11 @@ public final class SweepReportCommand implements Callable<Integer> {
     SweepTable table =
         SweepTable.read(csv, path.resolve(SweepDirectory.STATUS), SweepReport.COLUMNS);
     SweepReport report = new SweepReport(table);
-    String text = text(report, table.evidence(), String.valueOf(path.getFileName()), commandLine);
+    String name = String.valueOf(path.getFileName());
+    String text =
+        mapped == null
+            ? text(report, table.evidence(), name, commandLine)
+            : map(report, name, mapped, Progress.listener(commandLine.getErr())::tell);
     table.notes().forEach(Progress.listener(commandLine.getErr())::tell);
     PrintWriter out = commandLine.getOut();
     out.print(text);
@@ -130,6 +169,9 @@ public final class SweepReportCommand implements Callable<Integer> {
   }
 
   private int compareKernels(Path path, PrintWriter out) {
+    if (mapped != null) {
+      throw new ConfigError("--map is for sweeps, but " + directory + " has recordings");
+    }
     if (!metrics.isEmpty() || axis != null || format != TableFormat.TABLE) {
       throw new ConfigError(
           "--metric, --along and --format are for sweeps, but " + directory + " has recordings");
@@ -137,6 +179,44 @@ public final class SweepReportCommand implements Callable<Integer> {
     out.print(Terminal.here().render(KernelPair.read(path).document()));
     out.flush();
     return CommandLine.ExitCode.OK;
+  }
+
+  /** Saves the map if that was asked for, and returns what to print. */
+  private String map(SweepReport report, String name, String axes, Consumer<String> tell) {
+    List<String> xy = Stream.of(axes.split(",", -1)).map(String::strip).toList();
+    if (xy.size() != 2 || xy.contains("")) {
+      throw new ConfigError(
+          Failures.oneLine(
+              "--map "
+                  + axes
+                  + ": expected two axes as X,Y; the axes are "
+                  + String.join(", ", report.table().axes())));
+    }
+    if (metrics.size() > 1) {
+      throw new ConfigError("a map shows one metric, so give --metric only once");
+    }
+    SweepMap map =
+        SweepMap.of(
+            report, name, xy.get(0), xy.get(1), axis, metrics.isEmpty() ? null : metrics.get(0));
+    String text =
+        switch (format) {
+          case TABLE ->
+              map.text(Terminal.here())
+                  + (saved == null ? "To save the figure as SVG, add --out DIR.\n" : "");
+          case JSON -> Json.text(map);
+          case CSV -> map.csv();
+          case MARKDOWN, MAIL ->
+              throw new ConfigError("--format " + format + " has no map; use table, csv or json");
+        };
+    if (format == TableFormat.CSV) { // It has no place for sentences.
+      map.notes().forEach(tell);
+    }
+    if (saved != null) {
+      ResultDirectory.at(saved, ResultFiles.MAP).write(map.files(), tell);
+      tell.accept(
+          "saved the figure as " + Failures.oneLine(Path.of(saved, SweepMap.FIGURE).toString()));
+    }
+    return text;
   }
 
   private String text(SweepReport report, Evidence evidence, String name, CommandLine commandLine) {
@@ -149,7 +229,7 @@ public final class SweepReportCommand implements Callable<Integer> {
       return Terminal.here()
           .render(
               report.mixture(
-                  metrics.contains(PatchTable.TIME) ? report.metrics() : chosen(report)));
+                  metrics.contains(PatchTable.TIME) ? report.metrics() : report.chosen(metrics)));
     }
     if (format != TableFormat.TABLE || report.variesExperiment()) {
       SweepWorkloads workloads = new SweepWorkloads(report, name, along);
@@ -159,7 +239,8 @@ public final class SweepReportCommand implements Callable<Integer> {
         }
         if (format == TableFormat.CSV) { // It has no place for sentences.
           report
-              .idleSettings(metrics.contains(PatchTable.TIME) ? report.metrics() : chosen(report))
+              .idleSettings(
+                  metrics.contains(PatchTable.TIME) ? report.metrics() : report.chosen(metrics))
               .forEach(Progress.listener(commandLine.getErr())::tell);
         }
         PatchTable table =
@@ -175,7 +256,7 @@ public final class SweepReportCommand implements Callable<Integer> {
                 + " compares a base with a variant, but this sweep varies no setting");
       }
     }
-    return Terminal.here().render(report.document(chosen(report), along, evidence));
+    return Terminal.here().render(report.document(report.chosen(metrics), along, evidence));
   }
 
   /** The metrics of a table of base against patched. Wildcards are left for each workload. */
@@ -184,25 +265,10 @@ public final class SweepReportCommand implements Callable<Integer> {
       return report.variesExperiment() ? List.of(PatchTable.TIME) : report.metrics();
     }
     if (!metrics.contains(PatchTable.TIME)) {
-      chosen(report); // refuses names that match no column
+      report.chosen(metrics); // refuses names that match no column
     }
     return report.metrics().contains(PressureMetrics.KILLS)
         ? PressureMetrics.withKills(metrics)
         : metrics;
-  }
-
-  private List<String> chosen(SweepReport report) {
-    if (metrics.isEmpty()) {
-      return report.metrics();
-    }
-    List<String> chosen = Metrics.selected(metrics, report.metrics());
-    if (chosen.isEmpty()) {
-      throw new ConfigError(
-          "--metric "
-              + String.join(", ", metrics)
-              + ": no such column; the metrics are "
-              + String.join(", ", report.metrics()));
-    }
-    return chosen;
   }
 }

@@ -47,29 +47,9 @@ public record Along(String axis, String base) {
   public static Along parse(
       String typed, Collection<Map<String, String>> combinations, BinaryOperator<String> named) {
     String[] parts = typed.split("=", 2);
-    String name = parts[0].strip();
     List<String> axes =
         combinations.stream().limit(1).flatMap(each -> each.keySet().stream()).toList();
-    List<String> meant =
-        axes.contains(name)
-            ? List.of(name)
-            : axes.stream()
-                .filter(
-                    axis ->
-                        axis.endsWith("." + name)
-                            || SysctlNames.key(axis).equals(SysctlNames.key(name)))
-                .toList();
-    if (meant.size() > 1) {
-      throw refused(typed, "the name is ambiguous; use " + String.join(" or ", meant));
-    }
-    if (meant.isEmpty()) {
-      throw refused(
-          typed,
-          axes.isEmpty()
-              ? "this sweep has no axes"
-              : "no such axis; the axes are " + String.join(", ", axes));
-    }
-    String axis = meant.get(0);
+    String axis = axis(OPTION + " " + typed, parts[0].strip(), axes);
     List<String> values =
         combinations.stream().map(each -> each.getOrDefault(axis, "")).distinct().toList();
     String base = parts.length == 1 ? values.get(0) : named.apply(axis, parts[1].strip());
@@ -82,8 +62,40 @@ public record Along(String axis, String base) {
     return new Along(axis, base);
   }
 
+  /**
+   * The axis that has this name, or ends with it.
+   *
+   * @param source the option as it was typed, for an error
+   */
+  public static String axis(String source, String name, List<String> axes) {
+    List<String> meant =
+        axes.contains(name)
+            ? List.of(name)
+            : axes.stream()
+                .filter(
+                    axis ->
+                        axis.endsWith("." + name)
+                            || SysctlNames.key(axis).equals(SysctlNames.key(name)))
+                .toList();
+    if (meant.size() > 1) {
+      throw refusal(source, "the name is ambiguous; use " + String.join(" or ", meant));
+    }
+    if (meant.isEmpty()) {
+      throw refusal(
+          source,
+          axes.isEmpty()
+              ? "this sweep has no axes"
+              : "no such axis; the axes are " + String.join(", ", axes));
+    }
+    return meant.get(0);
+  }
+
   private static ConfigError refused(String typed, String why) {
-    return new ConfigError(OPTION + " " + Failures.oneLine(typed) + ": " + Failures.oneLine(why));
+    return refusal(OPTION + " " + typed, why);
+  }
+
+  private static ConfigError refusal(String source, String why) {
+    return new ConfigError(Failures.oneLine(source) + ": " + Failures.oneLine(why));
   }
 
   /** The setting that all baselines share. */

@@ -345,10 +345,36 @@ public record Axis(
     return points.get(0).values().keySet().stream()
         .findFirst()
         .filter(key -> name(key).equals(name))
-        .map(
-            key ->
-                key.replaceFirst(
-                    "^processes\\.([^.]+)(?:\\.tasks(\\.[^.]+))?\\.([^.]+)$", "$3 of $1$2"))
+        .map(key -> words(key))
         .orElse(name);
+  }
+
+  /** A key for a reader, such as {@code think of svc.scan}. */
+  static String words(String key) {
+    return key.replaceFirst("^processes\\.([^.]+)(?:\\.tasks(\\.[^.]+))?\\.([^.]+)$", "$3 of $1$2");
+  }
+
+  /** The values in their smallest unit; empty unless all are quantities of one kind. */
+  static List<Double> sizes(List<String> values) {
+    List<Double> sizes = new ArrayList<>();
+    Set<Map<String, Double>> kinds = new LinkedHashSet<>();
+    for (String value : values) {
+      Matcher parts = QUANTITY.matcher(value);
+      if (!parts.matches()) {
+        return List.of();
+      }
+      String unit = parts.group(2);
+      Map<String, Double> kind =
+          UNITS.stream()
+              .filter(each -> each.containsKey(unit))
+              .findFirst()
+              .orElse(Map.of(unit, 1.0));
+      double size = Double.parseDouble(parts.group(1)) * kind.getOrDefault(unit, 1.0);
+      sizes.add(size);
+      if (size != 0) {
+        kinds.add(kind);
+      }
+    }
+    return kinds.size() > 1 ? List.of() : sizes;
   }
 }

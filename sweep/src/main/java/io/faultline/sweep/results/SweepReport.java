@@ -1,6 +1,7 @@
 package io.faultline.sweep.results;
 
 import io.faultline.actors.machine.LockMetrics;
+import io.faultline.config.ConfigError;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.Along;
 import io.faultline.study.compare.Compared;
@@ -92,8 +93,8 @@ public final class SweepReport {
     return versions.isEmpty() ? "of an unknown version" : String.join(" and ", versions);
   }
 
-  List<String> axes() {
-    return axes;
+  public SweepTable table() {
+    return table;
   }
 
   /** Names of the metrics, in the order of their columns. */
@@ -135,7 +136,30 @@ public final class SweepReport {
     return IdleSettings.notes(List.of(runs(chosen)), List.of());
   }
 
-  private WorkloadRuns runs(List<String> chosen) {
+  /** What a reader of a map must know about its runs. */
+  List<String> notes(WorkloadRuns runs, String metric) {
+    return Stream.of(
+            IdleSettings.notes(List.of(runs), List.of()),
+            runs.absences(List.of(metric)),
+            (PressureMetrics.notice(runsWithKill) + startNote()).lines().toList())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The metrics that these patterns match, or all without a pattern. */
+  public List<String> chosen(List<String> patterns) {
+    List<String> chosen = patterns.isEmpty() ? metrics() : Metrics.selected(patterns, metrics);
+    if (chosen.isEmpty() && !patterns.isEmpty()) {
+      throw new ConfigError(
+          "--metric "
+              + String.join(", ", patterns)
+              + ": no such column; the metrics are "
+              + String.join(", ", metrics));
+    }
+    return chosen;
+  }
+
+  WorkloadRuns runs(List<String> chosen) {
     List<WorkloadRuns.Side> sides = new ArrayList<>();
     List<String> read = new ArrayList<>(chosen);
     Stream.of(LockMetrics.WAIT_SHARE, SideGrades.LENGTH, PressureMetrics.KILLS)

@@ -35,7 +35,7 @@ public final class SweepWorkloads {
    */
   public SweepWorkloads(SweepReport report, String name, @Nullable Along along) {
     Map<String, Integer> columns = report.columns(report.metrics());
-    this.axes = report.axes();
+    this.axes = report.table().axes();
     this.version = report.version();
     if (along != null) {
       settings.add(along.baseline());
