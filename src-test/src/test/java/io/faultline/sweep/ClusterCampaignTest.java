@@ -163,4 +163,25 @@ class ClusterCampaignTest {
       small.assertUndisturbedResults(out);
     }
   }
+
+  @Tag("system")
+  @Test
+  void aSweepGrowsWhileItRunsAndChangesNoByte() throws Exception {
+    SmallSweep grown = new SmallSweep(256, 30);
+    Path out = directory.resolve("out");
+    try (Nodes nodes = Nodes.onFreePorts(directory, 1)) {
+      nodes.node(0, "--dir", directory.resolve("journal").toString());
+      Program first = nodes.submit(new SmallSweep(256, 25).file(directory), out);
+      first.until(() -> SmallSweep.done(out) > 0);
+      first.signal("INT");
+      assertThat(first.exitCode()).as(first.said()).isIn(130, 0);
+
+      Program second = nodes.submit(grown.file(directory), out);
+
+      assertThat(second.exitCode()).as(second.said()).isZero();
+      assertThat(second.said()).contains("the sweep has changed: keeping ");
+      assertThat(nodes.begun()).isBetween(grown.points(), grown.points() + 1);
+      grown.assertUndisturbedResults(out);
+    }
+  }
 }

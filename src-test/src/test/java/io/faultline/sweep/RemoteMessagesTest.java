@@ -93,7 +93,8 @@ class RemoteMessagesTest {
   static Stream<Class<?>> storedUnderTheFormerPackage() {
     return records()
         .filter(type -> SweepEvent.class.isAssignableFrom(type) || type.equals(SweepSnapshot.class))
-        .filter(type -> !type.equals(SweepEvent.PointsDone.class)) // these two came later
+        .filter(type -> !type.equals(SweepEvent.PointsDone.class)) // these came later
+        .filter(type -> !type.equals(SweepEvent.SweepGrown.class))
         .filter(type -> !type.equals(SweepEvent.OldRunsDiscarded.class));
   }
 

@@ -9,6 +9,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.persistence.testkit.javadsl.PersistenceTestKit;
 import akka.persistence.testkit.javadsl.SnapshotTestKit;
+import io.faultline.config.sweep.Renumbering;
 import io.faultline.sweep.SweepStatus.Phase;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -500,5 +501,103 @@ class SweepCoordinatorTest {
         .containsExactly(new ModelCounts.Model(7, 3, Map.of("a", 1, "b", 1)));
     assertThat(restored.apply(new SweepEvent.OldRunsDiscarded(7, "b")).donePoints().stream())
         .containsExactly(1);
+  }
+
+  private SubmitReply grow(SweepPlan from, SweepPlan to, boolean repeatOld, Integer... places) {
+    Renumbering numbers =
+        new Renumbering(List.of(new Renumbering.Dimension(to.points(), List.of(places))));
+    coordinator.tell(
+        new SweepMessage.Grow(from.id(), to, numbers, BUILD, repeatOld, submitter.getRef()));
+    return submitter.receiveMessage();
+  }
+
+  /** Each row as its number, and the number under which it was made. */
+  private List<String> origins(SweepPlan plan) {
+    return rows(plan, 0).entries().stream()
+        .map(entry -> entry.row().point() + " " + entry.row().experiment())
+        .toList();
+  }
+
+  @Test
+  void anUnfinishedSweepGrowsTwiceAndGivesOutOnlyTheMissingRunsAlsoAfterAFailover() {
+    SweepPlan small = plan("s", 3);
+    SweepPlan middle = plan("m", 4);
+    SweepPlan large = plan("l", 5);
+    submit(small, false, true);
+    report("w", 1, small, result(0, "w"), result(PointRow.failed(1, "", "bad", "e"), "w", false));
+
+    assertThat(grow(small, middle, false, 3, 0, 1)).isEqualTo(new SubmitReply.Accepted(2, "", 0));
+    report("w", 2, small, result(2, "w")); // Its number means another run now.
+    report("x", 1, middle, result(1, "x"));
+    assertThat(grow(middle, large, false, 1, 2, 3, 4))
+        .isEqualTo(new SubmitReply.Accepted(3, "", 0));
+    failOver();
+
+    assertThat(List.of(given(large, "a"), given(large, "b"))).containsExactly(0, 3);
+    report("a", 2, large, result(0, "a"));
+    report("b", 2, large, result(3, "b"));
+    assertThat(origins(large))
+        .containsExactly("4 hash-0", "1 bad", "2 hash-1", "0 hash-0", "3 hash-3");
+    assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
+    assertThat(status().failed()).isEqualTo(1);
+    assertThat(status().models()).containsExactly(new ModelCounts.Model(7, 5, Map.of("b", 5)));
+  }
+
+  @Test
+  void aValueCanBeRemovedOnlyWhileItHasNoRun() {
+    SweepPlan plan = plan("s", 2);
+    submit(plan, false, true);
+    report("w", 1, plan, result(1, "w"));
+
+    assertThat(grow(plan, plan("t", 1), false, 0, Renumbering.GONE))
+        .isEqualTo(new SubmitReply.Refused("1 finished run would be lost"));
+    assertThat(grow(plan, plan("t", 1), false, Renumbering.GONE, 0))
+        .isEqualTo(new SubmitReply.Accepted(1, "", 0));
+    assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
+  }
+
+  @Test
+  void aSweepOfAnotherModelGrowsOnlyIfItsOldRunsAreRepeated() {
+    SweepPlan plan = plan("s", 2);
+    PointRun old = new PointRun("w", 1, 0, 0, new Maker(6, "0.9", null));
+    submit(plan, false, true);
+    report("w", 1, plan, new PointResult(row(0), old, false), result(1, "w"));
+
+    assertThat(grow(plan, plan("t", 3), false, 1, 2))
+        .isEqualTo(
+            new SubmitReply.Refused(
+                "another model made 1 of its runs, which --repeat-old would repeat"));
+    assertThat(grow(plan, plan("t", 3), true, 1, 2)).isEqualTo(new SubmitReply.Accepted(1, "", 1));
+    assertThat(origins(plan("t", 3))).containsExactly("2 hash-1");
+  }
+
+  @Test
+  void aClusterGrowsAnEarlierSweepWhenTheCurrentOneIsComplete() {
+    SweepPlan first = plan("s", 1);
+    SweepPlan other = plan("o", 2);
+    SweepPlan grown = plan("t", 2);
+    submit(first, false, false);
+    report("w", 1, first, result(PointRow.failed(0, "", "bad", "e"), "w", false));
+    submit(other, false, false);
+    assertThat(grow(first, grown, false, 1)).isInstanceOf(SubmitReply.Refused.class);
+    report("x", 1, other, result(0, "x"), result(1, "x"));
+
+    assertThat(grow(first, grown, false, 1)).isEqualTo(new SubmitReply.Accepted(1, "", 0));
+
+    report("y", 1, grown, result(0, "y"));
+    assertThat(origins(grown)).containsExactly("1 bad", "0 hash-0");
+    assertThat(status().failed()).isEqualTo(1);
+    assertThat(origins(first)).containsExactly("0 bad");
+    assertThat(origins(other)).containsExactly("0 hash-0", "1 hash-1");
+  }
+
+  @Test
+  void aFreshStartOfAnEarlierFormCountsTheSharedRunsOnce() {
+    SweepPlan plan = plan("s", 1);
+    submit(plan, false, true);
+    report("w", 1, plan, result(0, "w"));
+    grow(plan, plan("t", 2), false, 0);
+
+    assertThat(submit(plan, true, true)).isEqualTo(new SubmitReply.Accepted(0, "t", 1));
   }
 }

@@ -44,7 +44,7 @@ public record NodeSettings(
   static final String LISTED = "listed";
 
   /** Goes up when messages between nodes change. */
-  private static final int MESSAGES = 7;
+  private static final int MESSAGES = 8;
 
   /** Copies the list. */
   public NodeSettings {

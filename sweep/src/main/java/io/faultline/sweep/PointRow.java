@@ -31,6 +31,10 @@ public record PointRow(
     return new PointRow(point, kernel, experiment, eventHash, error, names, figures);
   }
 
+  PointRow numbered(int number) {
+    return new PointRow(number, kernel, experiment, eventHash, error, metrics, figures);
+  }
+
   /** Which run failed, and why. */
   public String describeFailure() {
     return "run " + point + " failed: " + error;

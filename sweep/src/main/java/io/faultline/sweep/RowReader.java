@@ -12,10 +12,12 @@ import akka.persistence.query.PersistenceQuery;
 import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import io.faultline.config.sweep.Renumbering;
 import io.faultline.sweep.SweepEvent.PointDone;
 import io.faultline.sweep.SweepEvent.PointsDone;
 import io.faultline.sweep.SweepEvent.ResultDropped;
 import io.faultline.sweep.SweepSnapshot.Discard;
+import io.faultline.sweep.SweepSnapshot.Growth;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,6 +48,7 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
       long last,
       List<String[]> columns,
       List<Discard> discards,
+      List<Growth> growths,
       ActorRef<RowsPage> replyTo)
       implements Message {}
 
@@ -132,6 +135,11 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
      * @return false if there is no room for it
      */
     boolean add(EventEnvelope envelope) {
+      long at = envelope.sequenceNr();
+      if (read.growths().stream().anyMatch(growth -> growth.after() < at && at < growth.at())) {
+        next = at + 1; // It is of another sweep.
+        return true;
+      }
       int listsBefore = lists.size();
       List<RowsPage.Entry> more = new ArrayList<>();
       long bytes = 0;
@@ -149,7 +157,13 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
         submittedAtMillis = envelope.timestamp();
       }
       for (Discard discard : read.discards()) {
-        more.removeIf(entry -> discard.covers(envelope.sequenceNr(), entry.run()));
+        more.removeIf(entry -> discard.covers(at, entry.run()));
+      }
+      for (Growth growth : read.growths()) {
+        if (at < growth.at()) {
+          more.replaceAll(entry -> entry.numbered(growth.numbers().of(entry.row().point())));
+          more.removeIf(entry -> entry.row().point() == Renumbering.GONE);
+        }
       }
       if (mostBytes > 0 && mostBytes + bytes > PAGE_BYTES) {
         lists.subList(listsBefore, lists.size()).clear();
@@ -157,7 +171,7 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
       }
       mostBytes += bytes;
       entries.addAll(more);
-      next = envelope.sequenceNr() + 1;
+      next = at + 1;
       return true;
     }
 

@@ -54,6 +54,10 @@ public record RowsPage(
   public record Entry(PointRow row, int columns, PointRun run, boolean dropped)
       implements RemoteMessage {
 
+    Entry numbered(int point) {
+      return new Entry(row.numbered(point), columns, run, dropped);
+    }
+
     private Entry named(List<String[]> lists) {
       return columns < 0 ? this : new Entry(row.named(lists.get(columns)), -1, run, dropped);
     }

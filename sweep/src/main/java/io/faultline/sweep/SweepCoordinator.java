@@ -15,10 +15,12 @@ import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.faultline.sweep.Dispatch.Given;
 import io.faultline.sweep.SweepEvent.OldRunsDiscarded;
+import io.faultline.sweep.SweepEvent.SweepGrown;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
 import io.faultline.sweep.SweepMessage.FetchRows;
 import io.faultline.sweep.SweepMessage.FindPlan;
 import io.faultline.sweep.SweepMessage.GetStatus;
+import io.faultline.sweep.SweepMessage.Grow;
 import io.faultline.sweep.SweepMessage.Progressed;
 import io.faultline.sweep.SweepMessage.RepeatOld;
 import io.faultline.sweep.SweepMessage.Report;
@@ -28,6 +30,7 @@ import io.faultline.sweep.SweepMessage.Submit;
 import io.faultline.sweep.SweepMessage.WorkerLost;
 import io.faultline.sweep.SweepMessage.Written;
 import io.faultline.sweep.SweepSnapshot.Sweep;
+import io.faultline.sweep.SweepSnapshot.Tally;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -162,6 +165,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         .onCommand(StillRunning.class, this::onStillRunning)
         .onCommand(WorkerLost.class, this::onWorkerLost)
         .onCommand(Submit.class, this::onSubmit)
+        .onCommand(Grow.class, this::onGrow)
         .onCommand(RepeatOld.class, this::onRepeatOld)
         .onCommand(FindPlan.class, this::onFindPlan)
         .onCommand(FetchRows.class, this::onFetchRows)
@@ -192,9 +196,11 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
       return Effect().none();
     }
     // A cluster keeps the other sweeps that are complete, and they can still be collected.
-    List<Sweep> discards =
-        Stream.concat(known.stream(), other.filter(sweep -> underWay || submit.alone()).stream())
-            .toList();
+    Optional<Sweep> replaced = other.filter(sweep -> underWay || submit.alone());
+    // A sweep that has grown shares its rows with its earlier forms, so they count once.
+    Optional<Sweep> own =
+        known.filter(sweep -> replaced.stream().noneMatch(it -> it.first() == sweep.first()));
+    List<Sweep> discards = Stream.concat(own.stream(), replaced.stream()).toList();
     String discardedName =
         String.join(
             " and ", discards.stream().map(sweep -> sweep.plan().name()).distinct().toList());
@@ -211,6 +217,52 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
               open(begun);
               submit.replyTo().tell(new SubmitReply.Accepted(0, discardedName, discarded));
             });
+  }
+
+  /** One write changes the plan and keeps the rows, so a kill leaves the old sweep or the new. */
+  private Effect<SweepEvent, SweepState> onGrow(SweepState state, Grow grow) {
+    Optional<String> obstacle = obstacle(state, grow);
+    if (obstacle.isPresent()) {
+      grow.replyTo().tell(new SubmitReply.Refused(obstacle.get()));
+      return Effect().none();
+    }
+    int before = state.donePoints(state.sweep(grow.from()).orElseThrow()).cardinality();
+    List<SweepEvent> events = new ArrayList<>();
+    events.add(new SweepGrown(grow.from(), grow.plan(), grow.numbers()));
+    if (grow.repeatOld()) {
+      events.add(new OldRunsDiscarded(grow.own().results(), grow.own().id()));
+    }
+    return Effect()
+        .persist(events)
+        .thenRun(
+            grown -> {
+              LOG.info("sweep {} now has {} runs", grow.plan().name(), grow.plan().points());
+              open(grown);
+              int kept = grown.doneCount();
+              grow.replyTo().tell(new SubmitReply.Accepted(kept, "", before - kept));
+            });
+  }
+
+  private static Optional<String> obstacle(SweepState state, Grow grow) {
+    Optional<Sweep> earlier = state.sweep(grow.from());
+    Optional<Tally> tally = earlier.flatMap(state::tally);
+    if (tally.isEmpty() || !(state.runs(grow.from()) || state.current().orElseThrow().complete())) {
+      return Optional.of("another sweep has been submitted since");
+    }
+    BitSet done = state.donePoints(earlier.orElseThrow());
+    int lost = done.cardinality() - grow.numbers().of(done).cardinality();
+    if (lost > 0) {
+      return Optional.of(
+          lost + (lost == 1 ? " finished run" : " finished runs") + " would be lost");
+    }
+    tally.get().models().stream()
+        .filter(made -> made.results() == grow.own().results())
+        .forEach(made -> done.andNot(BitSet.valueOf(made.done())));
+    return done.isEmpty() || grow.repeatOld()
+        ? Optional.empty()
+        : Optional.of(
+            "another model made %d of its runs, which %s would repeat"
+                .formatted(done.cardinality(), ModelCounts.OPTION));
   }
 
   private Effect<SweepEvent, SweepState> onRepeatOld(SweepState state, RepeatOld repeat) {
@@ -389,6 +441,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
             sweep.get().last(),
             sweep.get().columns(),
             sweep.get().discards(),
+            sweep.get().growths(),
             fetch.replyTo()));
     return Effect().none();
   }

@@ -1,5 +1,6 @@
 package io.faultline.sweep;
 
+import io.faultline.config.sweep.Renumbering;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,12 @@ public sealed interface SweepEvent {
 
   /** A sweep begins with none of its points done. */
   record SweepSubmitted(SweepPlan plan) implements SweepEvent {}
+
+  /**
+   * The sweep with the ID {@code from} continues under another plan, and is the current one. Its
+   * rows stay where they are, and get their new numbers when they are read.
+   */
+  record SweepGrown(String from, SweepPlan plan, Renumbering numbers) implements SweepEvent {}
 
   /** Rows have these metrics. Most sweeps have one such list, so rows name it by its number. */
   record ColumnsFound(String[] metrics) implements SweepEvent {}

@@ -1,6 +1,7 @@
 package io.faultline.sweep;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.config.sweep.Renumbering;
 import java.util.List;
 
 /** What can be said to the coordinator of sweeps. */
@@ -13,6 +14,21 @@ public sealed interface SweepMessage {
    * @param alone whether to refuse it where another sweep has been run
    */
   record Submit(SweepPlan plan, boolean fresh, boolean alone, ActorRef<SubmitReply> replyTo)
+      implements SweepMessage, RemoteMessage {}
+
+  /**
+   * Continues the sweep with the ID {@code from} under another plan. It is refused if a finished
+   * run would be lost, or is of another model than {@code own}.
+   *
+   * @param repeatOld whether to discard the runs of other builds instead, as {@link RepeatOld} does
+   */
+  record Grow(
+      String from,
+      SweepPlan plan,
+      Renumbering numbers,
+      Build own,
+      boolean repeatOld,
+      ActorRef<SubmitReply> replyTo)
       implements SweepMessage, RemoteMessage {}
 
   /** Discards the rows of a sweep that another build than {@code kept} made, and repeats them. */

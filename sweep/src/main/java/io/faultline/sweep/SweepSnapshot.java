@@ -1,5 +1,6 @@
 package io.faultline.sweep;
 
+import io.faultline.config.sweep.Renumbering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,22 @@ record SweepSnapshot(
   }
 
   /**
+   * An {@link SweepEvent.SweepGrown} and its sequence number.
+   *
+   * @param after the sweep's last event before it; those between the two are of other sweeps
+   */
+  record Growth(long after, long at, Renumbering numbers) {}
+
+  /** What the rows of a complete sweep add up to. It is kept so that the sweep can still grow. */
+  record Tally(int failed, int dropped, List<ModelPoints> models) {
+
+    /** Copies the list. */
+    Tally {
+      models = List.copyOf(models);
+    }
+  }
+
+  /**
    * A sweep and the events about it.
    *
    * @param first sequence number of its first event
@@ -52,6 +69,8 @@ record SweepSnapshot(
    * @param complete whether every point is done
    * @param columns lists of metrics that its rows have
    * @param discards missing up to release 0.3.0
+   * @param growths the oldest first; missing in earlier snapshots
+   * @param tally null for the current sweep, and in earlier snapshots
    */
   record Sweep(
       SweepPlan plan,
@@ -59,28 +78,45 @@ record SweepSnapshot(
       long last,
       boolean complete,
       List<String[]> columns,
-      List<Discard> discards) {
+      List<Discard> discards,
+      List<Growth> growths,
+      @Nullable Tally tally) {
 
     /** Copies the list. */
     Sweep {
       columns = List.copyOf(columns);
       discards = List.copyOf(Objects.requireNonNullElse(discards, List.of()));
+      growths = List.copyOf(Objects.requireNonNullElse(growths, List.of()));
+    }
+
+    static Sweep submitted(SweepPlan plan, long at) {
+      return new Sweep(plan, at, at, false, List.of(), List.of(), List.of(), null);
+    }
+
+    Sweep grown(SweepPlan later, long at, Renumbering numbers) {
+      List<Growth> more = new ArrayList<>(growths);
+      more.add(new Growth(last, at, numbers));
+      return new Sweep(later, first, at, false, columns, discards, more, null);
+    }
+
+    Sweep setAside(Tally counted) {
+      return new Sweep(plan, first, last, complete, columns, discards, growths, counted);
     }
 
     Sweep upTo(long sequenceNumber, boolean nowComplete) {
-      return new Sweep(plan, first, sequenceNumber, nowComplete, columns, discards);
+      return new Sweep(plan, first, sequenceNumber, nowComplete, columns, discards, growths, tally);
     }
 
     Sweep withColumns(String[] metrics) {
       List<String[]> more = new ArrayList<>(columns);
       more.add(metrics);
-      return new Sweep(plan, first, last, complete, more, discards);
+      return new Sweep(plan, first, last, complete, more, discards, growths, tally);
     }
 
     Sweep with(Discard discard) {
       List<Discard> more = new ArrayList<>(discards);
       more.add(discard);
-      return new Sweep(plan, first, last, complete, columns, more);
+      return new Sweep(plan, first, last, complete, columns, more, growths, tally);
     }
   }
 }

@@ -1,14 +1,17 @@
 package io.faultline.sweep;
 
+import io.faultline.config.sweep.Renumbering;
 import io.faultline.sweep.SweepEvent.ColumnsFound;
 import io.faultline.sweep.SweepEvent.OldRunsDiscarded;
 import io.faultline.sweep.SweepEvent.PointDone;
 import io.faultline.sweep.SweepEvent.PointsDone;
 import io.faultline.sweep.SweepEvent.ResultDropped;
+import io.faultline.sweep.SweepEvent.SweepGrown;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
 import io.faultline.sweep.SweepSnapshot.Discard;
 import io.faultline.sweep.SweepSnapshot.ModelPoints;
 import io.faultline.sweep.SweepSnapshot.Sweep;
+import io.faultline.sweep.SweepSnapshot.Tally;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -59,22 +62,82 @@ final class SweepState {
     } else if (event instanceof OldRunsDiscarded discarded) {
       keepOnly(new Build(discarded.kept(), discarded.build()));
     } else if (event instanceof SweepSubmitted submitted) {
-      sweeps.removeIf(
-          sweep -> !sweep.complete() || sweep.plan().id().equals(submitted.plan().id()));
-      sweeps.add(
-          new Sweep(submitted.plan(), sequenceNumber, sequenceNumber, false, List.of(), List.of()));
-      byBuild.clear();
-      lastPointOfWorker.clear();
-      done = new BitSet();
-      doneCount = 0;
-      failed = 0;
-      dropped = 0;
+      begin(
+          Sweep.submitted(submitted.plan(), sequenceNumber),
+          new BitSet(),
+          new Tally(0, 0, List.of()));
+    } else if (event instanceof SweepGrown grown) {
+      grow(grown);
     }
     current()
         .ifPresent(
             sweep ->
                 replaceCurrent(sweep.upTo(sequenceNumber, doneCount == sweep.plan().points())));
     return this;
+  }
+
+  /** Makes a sweep the current one. Those that are complete can still be collected. */
+  private void begin(Sweep next, BitSet points, Tally tally) {
+    current().ifPresent(sweep -> replaceCurrent(sweep.setAside(tally())));
+    sweeps.removeIf(sweep -> !sweep.complete() || sweep.plan().id().equals(next.plan().id()));
+    sweeps.add(next);
+    lastPointOfWorker.clear();
+    restore(points, tally);
+  }
+
+  private void grow(SweepGrown grown) {
+    Sweep earlier = sweep(grown.from()).orElseThrow();
+    Renumbering numbers = grown.numbers();
+    Tally tally = tally(earlier).orElseThrow();
+    List<ModelPoints> models =
+        tally.models().stream()
+            .map(
+                made ->
+                    new ModelPoints(
+                        made.results(),
+                        made.build(),
+                        numbers.of(BitSet.valueOf(made.done())).toLongArray(),
+                        made.failed()))
+            .toList();
+    begin(
+        earlier.grown(grown.plan(), sequenceNumber, numbers),
+        numbers.of(donePoints(earlier)),
+        new Tally(tally.failed(), tally.dropped(), models));
+  }
+
+  /** Empty for a sweep that an earlier version has set aside. */
+  Optional<Tally> tally(Sweep sweep) {
+    return runs(sweep.plan().id()) ? Optional.of(tally()) : Optional.ofNullable(sweep.tally());
+  }
+
+  private Tally tally() {
+    return new Tally(
+        failed,
+        dropped,
+        byBuild.entrySet().stream()
+            .map(
+                each ->
+                    new ModelPoints(
+                        each.getKey().results(),
+                        each.getKey().id(),
+                        each.getValue().points.toLongArray(),
+                        each.getValue().failed))
+            .toList());
+  }
+
+  private void restore(BitSet points, Tally tally) {
+    done = points;
+    doneCount = points.cardinality();
+    failed = tally.failed();
+    dropped = tally.dropped();
+    byBuild.clear();
+    for (ModelPoints stored : tally.models()) {
+      Made made = new Made();
+      made.points.or(BitSet.valueOf(stored.done()));
+      made.count = made.points.cardinality();
+      made.failed = stored.failed();
+      byBuild.put(new Build(stored.results(), stored.build()), made);
+    }
   }
 
   private void add(PointDone point) {
@@ -164,6 +227,13 @@ final class SweepState {
     return (BitSet) done.clone();
   }
 
+  /** Those of any sweep. Only the current one can be incomplete. */
+  BitSet donePoints(Sweep sweep) {
+    BitSet all = new BitSet();
+    all.set(0, sweep.plan().points());
+    return sweep.complete() ? all : donePoints();
+  }
+
   int doneCount() {
     return doneCount;
   }
@@ -216,15 +286,7 @@ final class SweepState {
         dropped,
         lastPointOfWorker.keySet().toArray(String[]::new),
         lastPointOfWorker.values().stream().mapToInt(Integer::intValue).toArray(),
-        byBuild.entrySet().stream()
-            .map(
-                each ->
-                    new ModelPoints(
-                        each.getKey().results(),
-                        each.getKey().id(),
-                        each.getValue().points.toLongArray(),
-                        each.getValue().failed))
-            .toList());
+        tally().models());
   }
 
   static SweepState of(SweepSnapshot snapshot) {
@@ -232,19 +294,11 @@ final class SweepState {
     state.sweeps.addAll(snapshot.sweeps());
     state.sequenceNumber = snapshot.sequenceNumber();
     state.snapshotAt = snapshot.sequenceNumber();
-    state.done = BitSet.valueOf(snapshot.done());
-    state.doneCount = state.done.cardinality();
-    state.failed = snapshot.failed();
-    state.dropped = snapshot.dropped();
+    state.restore(
+        BitSet.valueOf(snapshot.done()),
+        new Tally(snapshot.failed(), snapshot.dropped(), snapshot.models()));
     for (int i = 0; i < snapshot.workers().length; i++) {
       state.lastPointOfWorker.put(snapshot.workers()[i], snapshot.lastPoints()[i]);
-    }
-    for (ModelPoints stored : snapshot.models()) {
-      Made made = new Made();
-      made.points.or(BitSet.valueOf(stored.done()));
-      made.count = made.points.cardinality();
-      made.failed = stored.failed();
-      state.byBuild.put(new Build(stored.results(), stored.build()), made);
     }
     return state;
   }

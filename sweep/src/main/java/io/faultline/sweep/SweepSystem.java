@@ -18,6 +18,7 @@ import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.faultline.config.sweep.Renumbering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,6 +225,13 @@ public final class SweepSystem implements AutoCloseable {
   /** Submits a sweep. */
   public CompletionStage<SubmitReply> submit(SweepPlan plan, boolean fresh, boolean alone) {
     return ask(replyTo -> new SweepMessage.Submit(plan, fresh, alone, replyTo), LONG);
+  }
+
+  /** Continues a sweep under another plan; see {@link SweepMessage.Grow}. */
+  public CompletionStage<SubmitReply> grow(
+      SweepPlan from, SweepPlan plan, Renumbering numbers, Build own, boolean repeatOld) {
+    return ask(
+        replyTo -> new SweepMessage.Grow(from.id(), plan, numbers, own, repeatOld, replyTo), LONG);
   }
 
   /** Has the runs of a sweep repeated that another build than {@code kept} made. */

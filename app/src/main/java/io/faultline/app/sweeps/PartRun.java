@@ -68,8 +68,13 @@ record PartRun(
     SweepRequest.Choice choice = resumed.orElseGet(request::started);
     PartFile.Header header =
         resumed.isPresent()
-            ? earlier.orElseThrow().forPart(part)
+            ? earlier.orElseThrow().forPart(part).withNamesOf(choice.plan())
             : PartFile.Header.of(part, choice.plan());
+    if (!fresh && resumed.isEmpty()) {
+      present
+          .flatMap(parts -> parts.begun(part))
+          .ifPresent(it -> refuseGrowth(request, it, header));
+    }
     Path path = SweepParts.file(directory, part);
     Optional<String> foreign = present.flatMap(parts -> parts.ofOtherSweep(header));
     if (foreign.isPresent() && !fresh && !Files.exists(path)) {
@@ -92,6 +97,16 @@ record PartRun(
       }
     } catch (IOException e) {
       throw ResultDirectory.unwritable(path, e);
+    }
+  }
+
+  /** The number of a run decides its part, so growing would move runs between the parts' files. */
+  private void refuseGrowth(SweepRequest request, PartFile.Header stored, PartFile.Header own) {
+    if (stored.plan().name().equals(request.name())
+        && stored.plan().points() < own.plan().points()
+        && request.changed(stored.plan()).difference().isEmpty()) {
+      throw new ConfigError(
+          directory + " has a sweep in parts, which cannot grow; choose another directory");
     }
   }
 
@@ -128,7 +143,7 @@ record PartRun(
               .formatted(path, difference.get()));
     }
     int old = file.old();
-    file.resume(header, repeatOld);
+    file.resume(header.withNamesOf(own.plan()), repeatOld);
     file.damage().ifPresent(what -> tell(what + "; repeating the runs that were lost"));
     if (repeatOld) {
       tell(SweepCommand.repeating(old));

@@ -49,7 +49,9 @@ import picocli.CommandLine.Spec;
       "Runs every combination of the values, seeds and interleavings in a sweep"
           + " file, on this machine or on a cluster.",
       "Each result is recorded in a journal immediately. If the sweep is stopped or"
-          + " killed, the same command resumes it and produces identical results."
+          + " killed, the same command resumes it and produces identical results.",
+      "If you add seeds, interleavings or values of an axis to the file, the same command"
+          + " makes only the missing runs. A sweep in parts cannot grow."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -168,7 +170,8 @@ public final class SweepCommand implements Callable<Integer> {
       throw new ConfigError(
           path + " has the parts of a sweep\nadd --part I/N, or choose another directory");
     }
-    SweepRequest request = request(!fresh && SweepDirectory.wasUsed(path));
+    boolean used = SweepDirectory.wasUsed(path);
+    SweepRequest request = request(!fresh && used);
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     SweepPlan plan;
     SweepResults.Totals totals;
@@ -178,15 +181,13 @@ public final class SweepCommand implements Callable<Integer> {
             node.joined().isEmpty()
                 ? SweepConnection.local(directory, workers)
                 : SweepConnection.joined(node.settings(0, Optional.empty()), interruption::await)) {
-      SweepRequest.Choice choice =
+      Submission submission =
           fresh
-              ? request.started()
-              : connection
-                  .stored(request.name())
-                  .flatMap(request::resumed)
-                  .orElseGet(request::started);
+              ? Submission.fresh(connection, request)
+              : Submission.of(connection, request, used, repeatOld);
+      SweepRequest.Choice choice = submission.choice();
       plan = choice.plan();
-      SubmitReply.Accepted accepted = connection.submit(plan, fresh);
+      SubmitReply.Accepted accepted = submission.accepted();
       discarded = fresh;
       int lost = fresh ? 0 : StatusFile.done(path, plan.id()) - accepted.done();
       if (lost > 0) {
@@ -197,11 +198,11 @@ public final class SweepCommand implements Callable<Integer> {
                 + " completed runs (was it truncated or deleted?); repeating them");
       }
       if (repeatOld) {
-        accepted = connection.repeatOld(plan);
+        accepted = submission.grown() ? accepted : connection.repeatOld(plan);
         tell(err, repeating(accepted.discardedPoints()));
       }
       int before = accepted.done();
-      begin(accepted, plan, directory, err);
+      begin(submission, accepted, directory, err);
       choice.notices(repeatOld).forEach(notice -> tell(err, notice));
       if (before > 0) {
         connection.status(plan).ifPresent(stored -> tellOfOtherBuild(err, stored.models()));
@@ -321,16 +322,30 @@ public final class SweepCommand implements Callable<Integer> {
   }
 
   private void begin(
-      SubmitReply.Accepted accepted, SweepPlan plan, SweepDirectory directory, PrintWriter err)
+      Submission submission,
+      SubmitReply.Accepted accepted,
+      SweepDirectory directory,
+      PrintWriter err)
       throws IOException {
-    if (fresh) {
+    SweepPlan plan = submission.choice().plan();
+    // The status also tells of a growth after which the command was killed.
+    if (fresh || submission.grown() || StatusFile.isOfOther(directory.path(), plan.id())) {
       directory.markOutdated();
     }
     if (!accepted.discardedName().isEmpty()) {
       tell(err, "discarded " + accepted.discardedPoints() + " runs of " + accepted.discardedName());
     }
-    if (accepted.done() > 0) {
+    if (submission.grown()) {
+      int kept = accepted.done();
+      int added = plan.points() - kept;
+      tell(
+          err,
+          "the sweep has changed: keeping %d %s, and %d %s new"
+              .formatted(kept, kept == 1 ? "run" : "runs", added, added == 1 ? "is" : "are"));
+    } else if (accepted.done() > 0) {
       tell(err, accepted.done() + " of " + plan.points() + " runs are already done");
+    } else if (!submission.difference().isEmpty()) {
+      tell(err, "starting a new sweep, because " + submission.difference());
     }
   }
 

@@ -144,7 +144,7 @@ public final class SweepReportCommand implements Callable<Integer> {
     if (SweepDirectory.isOutdated(path)) {
       throw new ConfigError(
           directory
-              + ": the sweep is not finished, and the result files are those from before --fresh\n"
+              + ": the sweep is not finished, and the result files are those from before --fresh or a change of its file\n"
               + "repeat its 'faultline sweep' command without --fresh to resume it");
     }
     SweepTable table =

@@ -25,6 +25,7 @@ import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.hocon.TypingSlip;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,24 @@ public final class SweepReader {
     } catch (ConfigError e) {
       return false; // the stored sweep was valid with these files
     }
+  }
+
+  /**
+   * How a preset or file differs from a stored sweep. It is read with the bundled files that the
+   * stored sweep was started with, so that old and new runs have the same presets and defaults.
+   */
+  public static SweepChange change(String presetOrFile, SweepSpec stored) {
+    List<SweepChange> changes = new ArrayList<>();
+    for (BundledFiles bundled : stored.startedWith()) {
+      try {
+        changes.add(new SweepChange(stored, read(presetOrFile, bundled)));
+      } catch (ConfigError e) {
+        // It needs a later preset, so it is another sweep.
+      }
+    }
+    return changes.stream()
+        .min(Comparator.comparing(change -> change.conflict().isPresent()))
+        .orElseGet(() -> new SweepChange(stored, read(presetOrFile)));
   }
 
   static SweepSpec read(String presetOrFile, BundledFiles bundled) {

@@ -365,6 +365,31 @@ public final class SweepSpec {
     return all.isEmpty() ? Optional.empty() : Optional.of(all.get(point / (points() / all.size())));
   }
 
+  /** The text of an experiment, by its index on the axis {@link #EXPERIMENT}, or else 0. */
+  String flat(int experiment) {
+    return (variesExperiment() ? members.all().get(experiment).reader() : base).flat();
+  }
+
+  /** The seeds with which that experiment runs. */
+  List<Long> seedsOf(int experiment) {
+    if (seeds.isEmpty()) {
+      return List.of(variesExperiment() ? members.all().get(experiment).seed() : asItIs().seed());
+    }
+    long first = members.seedsAreOffsets() ? members.all().get(experiment).seed() : 0;
+    return seeds.stream().map(seed -> first + seed).toList();
+  }
+
+  /** The orders in which that experiment runs. */
+  List<Interleaving> interleavingsOf(int experiment) {
+    if (!interleavings.isEmpty()) {
+      return interleavings;
+    }
+    return List.of(
+        variesExperiment()
+            ? members.all().get(experiment).interleaving()
+            : asItIs().interleaving());
+  }
+
   /** Patterns for the names of the metrics that are kept; empty for the usual ones. */
   public List<String> metrics() {
     return metrics;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.Typed;
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.SweepSpec;
+import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Version;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRun;
@@ -483,5 +484,55 @@ class SweepCommandTest {
       assertThat(typed("report", out.toString(), "--along", "readahead=" + base).out())
           .isEqualToIgnoringWhitespace(bare.replace("cluster", "a=b, c"));
     }
+  }
+
+  @Test
+  void aSweepThatGrowsMakesOnlyTheMissingRunsAndHasTheResultsOfAFreshOne() throws IOException {
+    String form = "axes { machine.page-cluster = %s, readahead = %s }, seeds = %d";
+    Path out = directory.resolve("out");
+    run(sweep("s", form.formatted("[3, 99]", "[vma]", 1)), out, "--cores", "1");
+    List<String> before = Files.readAllLines(out.resolve("runs.jsonl"));
+    Path file = sweep("s", form.formatted("[99, 0, 3]", "[cluster, vma]", 2));
+
+    Typed grown = run(file, out, "--cores", "1");
+
+    assertThat(grown.err()).contains("the sweep has changed: keeping 2 runs, and 10 are new\n");
+    assertThat(Files.readAllLines(out.resolve("runs.jsonl")))
+        .hasSize(12)
+        .startsWith(
+            before.get(0).replace("\"point\":0", "\"point\":10"),
+            before.get(1).replace("\"point\":1", "\"point\":2"));
+    Path fresh = directory.resolve("fresh");
+    assertThat(run(file, fresh, "--cores", "1").exitCode()).isEqualTo(grown.exitCode());
+    for (String name : List.of("results.csv", "results.parquet", "long.csv", "status.json")) {
+      assertThat(out.resolve(name)).hasSameBinaryContentAs(fresh.resolve(name));
+    }
+
+    Typed fewer = run(sweep("s", form.formatted("[99, 0, 3]", "[cluster, vma]", 1)), out);
+
+    assertThat(fewer.exitCode()).isEqualTo(2);
+    assertThat(fewer.err())
+        .contains("seed 2 is no longer in the sweep, and 6 finished runs would be lost; choose")
+        .hasLineCount(2);
+    assertThat(typed("report", out.toString()).out())
+        .isEqualTo(typed("report", fresh.toString()).out())
+        .contains("12 runs");
+  }
+
+  /** It grew from the values 0 and 3 and 30 seeds, and has a snapshot from after that. */
+  @Test
+  void aStoredJournalOfASweepThatHasGrownGivesEachRowItsPlace() throws IOException {
+    Path out = withJournal("grown");
+
+    Typed typed = run(Path.of("src/test/resources/io/faultline/sweep/grown.conf"), out);
+
+    assertThat(typed.err()).contains("120 of 120 runs are already done");
+    List<String> faults = new ArrayList<>();
+    new CsvFile(out.resolve("results.csv"))
+        .forEach(
+            List.of("pgmajfault"),
+            row -> faults.add(row.text("vm.page-cluster") + ":" + row.text("pgmajfault")));
+    assertThat(faults).hasSize(120);
+    assertThat(faults.stream().distinct()).containsExactly("3:16", "1:64", "0:128");
   }
 }

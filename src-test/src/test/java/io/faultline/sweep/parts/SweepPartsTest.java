@@ -506,4 +506,25 @@ class SweepPartsTest {
     assertThat(file("1-of-3")).content().doesNotContain("14,15,16");
     assertThat(report().out()).contains("18 runs");
   }
+
+  @Test
+  void aSweepInPartsCannotGrow() throws IOException {
+    parts("1/2");
+    sweep(Files.readString(sweep).replace("[0, 3]", "[0, 2, 3]"));
+
+    for (Typed refused : List.of(part("1/2"), part("2/2"))) {
+      assertThat(refused.exitCode()).isEqualTo(2);
+      assertThat(refused.err()).contains("a sweep in parts, which cannot grow").hasLineCount(1);
+    }
+  }
+
+  @Test
+  void aPartKeepsItsRunsWhenAValueGetsAName() throws IOException {
+    parts("1/2", "2/2");
+    sweep(Files.readString(sweep).replace("[0, 3]", "[{ name = single, value = 0 }, 3]"));
+
+    assertThat(part("1/2").err()).contains("4 of 4 runs are already done");
+
+    assertThat(report().out()).contains("single");
+  }
 }

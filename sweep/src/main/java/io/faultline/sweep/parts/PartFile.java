@@ -85,6 +85,17 @@ public final class PartFile implements AutoCloseable {
           new SweepPlan(plan.id(), plan.name(), plan.version(), plan.points(), text));
     }
 
+    /** This with the names that another plan of the same sweep gives to its values. */
+    public Header withNamesOf(SweepPlan other) {
+      String text = SweepSpec.parse(other.text()).withNames(plan.text());
+      return new Header(
+          part,
+          parts,
+          format,
+          results,
+          new SweepPlan(plan.id(), plan.name(), plan.version(), plan.points(), text));
+    }
+
     /** Why the rows under another header do not belong with these; empty if they do. */
     public Optional<String> difference(Header other) {
       if (!plan.version().equals(other.plan.version())) {
@@ -359,7 +370,10 @@ public final class PartFile implements AutoCloseable {
    * @param withoutOld whether the runs of other builds are discarded
    */
   public void resume(Header first, boolean withoutOld) throws IOException {
-    if (damage.isEmpty() && lines.isAppendable() && !(withoutOld && old > 0)) {
+    if (damage.isEmpty()
+        && lines.isAppendable()
+        && !(withoutOld && old > 0)
+        && first.equals(header)) {
       channel.position(channel.size());
       return;
     }

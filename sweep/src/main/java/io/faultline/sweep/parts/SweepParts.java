@@ -100,17 +100,22 @@ public final class SweepParts {
     }
   }
 
-  /**
-   * The header of a part, or else of the first one that has begun, if an earlier version wrote it.
-   * The part then continues that sweep, as a journal would.
-   */
-  public Optional<PartFile.Header> begunByEarlierVersion(Part own) {
+  /** The header of a part, or else of the first one that has begun. */
+  public Optional<PartFile.Header> begun(Part own) {
     return parts.stream()
         .sorted(Comparator.comparing(each -> !each.equals(own)))
         .map(this::header)
         .filter(Optional::isPresent)
         .findFirst()
-        .flatMap(header -> header)
+        .flatMap(header -> header);
+  }
+
+  /**
+   * That header if an earlier version wrote it. The part then continues that sweep, as a journal
+   * would.
+   */
+  public Optional<PartFile.Header> begunByEarlierVersion(Part own) {
+    return begun(own)
         .filter(
             first ->
                 first.results() < Version.RESULTS

@@ -1,6 +1,8 @@
 package io.faultline.sweep.plan;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.sweep.Renumbering;
+import io.faultline.config.sweep.SweepChange;
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.MetricNames;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class SweepRequest {
 
   private static final String REMEDY = "; " + ModelCounts.OPTION + " repeats only the old runs";
+  private static final String OLD_PRESET =
+      "a bundled preset or profile has changed since this sweep was started; using the"
+          + " experiment as it was then";
 
   private final String presetOrFile;
   private final @Nullable SweepSpec current;
@@ -39,6 +44,15 @@ public final class SweepRequest {
       return notices.stream().filter(notice -> !(repeatsOld && notice.endsWith(REMEDY))).toList();
     }
   }
+
+  /**
+   * What has become of a stored sweep whose file has changed.
+   *
+   * @param choice the sweep as the file now defines it
+   * @param numbers for the stored runs; empty if none of them is valid
+   * @param difference why none is valid, or else what was removed; empty if it has only grown
+   */
+  public record Change(Choice choice, Optional<Renumbering> numbers, String difference) {}
 
   private SweepRequest(
       String presetOrFile, @Nullable SweepSpec current, @Nullable ConfigError invalid) {
@@ -87,23 +101,75 @@ public final class SweepRequest {
    * @throws ConfigError if it is invalid
    */
   public Choice started() {
+    return started(valid(), List.of());
+  }
+
+  private SweepSpec valid() {
     if (current == null) {
       throw Objects.requireNonNull(invalid);
     }
-    SweepClasses classes = SweepClasses.namedIn(current.definition());
-    SweepTraces traces = SweepTraces.namedIn(current);
-    String text = traces.addedTo(classes.addedTo(current.text()));
-    List<String> notices = new ArrayList<>(current.notes());
-    for (String name : SweepClasses.missing(current)) {
+    return current;
+  }
+
+  private Choice started(SweepSpec sweep, List<String> further) {
+    SweepClasses classes = SweepClasses.namedIn(sweep.definition());
+    SweepTraces traces = SweepTraces.namedIn(sweep);
+    String text = traces.addedTo(classes.addedTo(sweep.text()));
+    List<String> notices = new ArrayList<>(sweep.notes());
+    notices.addAll(further);
+    for (String name : SweepClasses.missing(sweep)) {
       notices.add(
           "class "
               + name
               + " is not on the class path, so Faultline cannot check that all runs use the same code");
     }
     return new Choice(
-        new SweepPlan(
-            id(current, classes, traces), name(), Version.number(), current.points(), text),
+        new SweepPlan(id(sweep, classes, traces), name(), Version.number(), sweep.points(), text),
         notices);
+  }
+
+  /**
+   * Compares the file with a stored sweep that it does not resume. A sweep that has grown has the
+   * same plan as one that is started now, unless a bundled file has changed.
+   *
+   * @throws ConfigError if the file is invalid
+   */
+  public Change changed(SweepPlan plan) {
+    SweepSpec today = valid();
+    SweepSpec stored = SweepSpec.parse(plan.text());
+    SweepChange change = SweepReader.change(presetOrFile, stored);
+    SweepClasses classes = SweepClasses.storedIn(plan.text());
+    Optional<String> conflict =
+        change
+            .conflict()
+            .or(classes::difference)
+            .or(() -> difference(SweepTraces.storedIn(plan.text()), stored));
+    if (conflict.isPresent()) {
+      return new Change(started(), Optional.empty(), conflict.get());
+    }
+    List<String> notices = new ArrayList<>(unchecked(classes, stored));
+    if (!today.sameAs(change.later())) {
+      notices.add(OLD_PRESET);
+    }
+    return new Change(
+        started(change.later(), notices),
+        Optional.of(change.numbers()),
+        change.removed().orElse(""));
+  }
+
+  private static Optional<String> difference(SweepTraces traces, SweepSpec stored) {
+    return traces.checksums().isEmpty() ? Optional.empty() : traces.difference(stored);
+  }
+
+  private static List<String> unchecked(SweepClasses classes, SweepSpec stored) {
+    return SweepClasses.namedIn(stored.definition()).fingerprints().keySet().stream()
+        .filter(name -> !classes.fingerprints().containsKey(name))
+        .map(
+            name ->
+                "the journal has no checksum of class "
+                    + name
+                    + "; if the class has changed since this sweep was started, use --fresh")
+        .toList();
   }
 
   /**
@@ -118,9 +184,7 @@ public final class SweepRequest {
       if (!SweepReader.defines(presetOrFile, stored)) {
         return Optional.empty();
       }
-      notices.add(
-          "a bundled preset or profile has changed since this sweep was started; using the"
-              + " experiment as it was then");
+      notices.add(OLD_PRESET);
     }
     SweepClasses classes = SweepClasses.storedIn(plan.text());
     Optional<String> difference = classes.difference();
@@ -129,19 +193,12 @@ public final class SweepRequest {
           difference.get() + "\npass the original class to resume, or use --fresh to start again");
     }
     SweepTraces traces = SweepTraces.storedIn(plan.text());
-    difference = traces.checksums().isEmpty() ? Optional.empty() : traces.difference(stored);
+    difference = difference(traces, stored);
     if (difference.isPresent()) {
       throw new ConfigError(
           difference.get() + "\nrestore the trace to resume, or use --fresh to start again");
     }
-    for (String name : SweepClasses.namedIn(stored.definition()).fingerprints().keySet()) {
-      if (!classes.fingerprints().containsKey(name)) {
-        notices.add(
-            "the journal has no checksum of class "
-                + name
-                + "; if the class has changed since this sweep was started, use --fresh");
-      }
-    }
+    notices.addAll(unchecked(classes, stored));
     String version = Version.number();
     if (!plan.id().equals(id(stored, classes, traces))) {
       version = plan.version();

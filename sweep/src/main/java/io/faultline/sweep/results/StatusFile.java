@@ -55,6 +55,15 @@ public final class StatusFile implements AutoCloseable {
     }
   }
 
+  /** Whether a directory last had another sweep than this one. */
+  public static boolean isOfOther(Path path, String sweep) {
+    try {
+      return !sweep.equals(read(path).sweep());
+    } catch (IOException | ConfigError e) {
+      return false;
+    }
+  }
+
   /** Writes it, unless that was done a moment ago. */
   public void write(SweepStatus status) {
     latest = status;

@@ -38,7 +38,7 @@ public final class SweepDirectory implements AutoCloseable {
   private static final String JOURNAL = "journal";
   private static final String LOCK = ".lock";
 
-  /** This file exists while the results are those of a discarded sweep. */
+  /** This file exists while the results are those of a discarded or smaller sweep. */
   private static final String OUTDATED = ".outdated";
 
   /** The temporary files of this version and of earlier ones. */
@@ -117,7 +117,7 @@ public final class SweepDirectory implements AutoCloseable {
     return directory;
   }
 
-  /** Marks the results as those of a discarded sweep. They stay until new ones replace them. */
+  /** Marks the results as those of another plan. They stay until new ones replace them. */
   public void markOutdated() throws IOException {
     if (Files.exists(file(CSV))) {
       Files.writeString(file(OUTDATED), "");

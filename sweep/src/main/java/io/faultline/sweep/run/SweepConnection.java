@@ -2,6 +2,7 @@ package io.faultline.sweep.run;
 
 import akka.remote.RemoteTransportException;
 import io.faultline.config.ConfigError;
+import io.faultline.config.sweep.Renumbering;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.UnwritableOutput;
@@ -44,6 +45,7 @@ public final class SweepConnection implements AutoCloseable {
   private final Callable<SweepSystem> again;
   private final boolean remote;
   private final String place;
+  private final CompletableFuture<String> chosen;
   private SweepSystem system;
   private long answeredAt = System.nanoTime();
 
@@ -72,7 +74,9 @@ public final class SweepConnection implements AutoCloseable {
       SweepSystem system,
       Callable<SweepSystem> again,
       boolean remote,
-      String place) {
+      String place,
+      CompletableFuture<String> chosen) {
+    this.chosen = chosen;
     this.emulation = emulation;
     this.system = system;
     this.again = again;
@@ -94,14 +98,16 @@ public final class SweepConnection implements AutoCloseable {
       throw unopened(journal, e);
     }
     PointEmulation emulation = new PointEmulation();
+    CompletableFuture<String> chosen = new CompletableFuture<>();
     return new SweepConnection(
         emulation,
-        SweepSystem.local(journal, workers, emulation),
+        SweepSystem.local(journal, workers, new ChosenRuns(emulation, chosen)),
         () -> {
           throw new UnwritableOutput("the sweep's actor system stopped unexpectedly");
         },
         false,
-        directory.path().toString());
+        directory.path().toString(),
+        chosen);
   }
 
   /** What to say if a journal could not be prepared. */
@@ -129,7 +135,8 @@ public final class SweepConnection implements AutoCloseable {
         join(settings, emulation, interruption),
         () -> join(settings, emulation, interruption),
         true,
-        "the cluster");
+        "the cluster",
+        new CompletableFuture<>());
   }
 
   private static SweepSystem join(
@@ -279,19 +286,39 @@ public final class SweepConnection implements AutoCloseable {
   }
 
   /**
-   * Submits a sweep.
+   * Continues a stored sweep under another plan, with the runs that it has.
    *
-   * @throws ConfigError if it is refused
    * @throws UnwritableOutput if nobody answers
    */
-  public SubmitReply.Accepted submit(SweepPlan plan, boolean fresh) {
+  public SubmitReply grow(SweepPlan from, SweepPlan plan, Renumbering numbers, boolean repeatOld) {
+    checkSize(plan);
+    SubmitReply reply = answer(system.grow(from, plan, numbers, ThisBuild.BUILD, repeatOld));
+    if (reply instanceof SubmitReply.Accepted) {
+      chosen.complete(plan.id());
+    }
+    return reply;
+  }
+
+  private void checkSize(SweepPlan plan) {
     if (!system.canSubmit(plan)) {
       throw new ConfigError(
           "the sweep has too many values to send between nodes\nsplit it, or run it"
               + " without --join");
     }
+  }
+
+  /**
+   * Submits a sweep.
+   *
+   * @param difference why it cannot keep the runs of a stored sweep; empty if that is unknown
+   * @throws ConfigError if it is refused
+   * @throws UnwritableOutput if nobody answers
+   */
+  public SubmitReply.Accepted submit(SweepPlan plan, boolean fresh, String difference) {
+    checkSize(plan);
     SubmitReply reply = answer(system.submit(plan, fresh, !remote));
     if (reply instanceof SubmitReply.Accepted accepted) {
+      chosen.complete(plan.id());
       return accepted;
     }
     String reason = reply instanceof SubmitReply.Refused refused ? refused.reason() : "";
@@ -299,9 +326,11 @@ public final class SweepConnection implements AutoCloseable {
         place
             + " "
             + reason
+            + "\n"
+            + (difference.isEmpty() ? "" : difference + "; ")
             + (remote
-                ? "\nwait until it finishes, or use --fresh to discard it"
-                : "\nchoose another directory, or use --fresh to discard it"));
+                ? "wait until it finishes, or use --fresh to discard it"
+                : "choose another directory, or use --fresh to discard it"));
   }
 
   /**
@@ -366,6 +395,7 @@ public final class SweepConnection implements AutoCloseable {
 
   @Override
   public void close() {
+    chosen.complete("");
     if (remote && !system.ended().toCompletableFuture().isDone()) {
       system.leave();
     } else {
