@@ -27,6 +27,7 @@ public final class Presets {
                   "mixed-threads",
                   "mixed-merged-vma",
                   "mixture",
+                  "interspersed",
                   "sequential",
                   "random",
                   "two-programs")),

@@ -43,7 +43,7 @@ public final class ListCommand implements Callable<Integer> {
   private static final String START = "Start with 'faultline run trap'.";
 
   /** On one screen, a kind with more entries gives only its first two. */
-  private static final int MOST_NAMED = 8;
+  private static final int MOST_NAMED = 6;
 
   @Option(
       names = "--all",

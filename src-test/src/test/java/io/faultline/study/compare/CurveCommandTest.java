@@ -182,10 +182,10 @@ class CurveCommandTest {
     for (String name : CurvePlan.names()) {
       CurvePlan plan = CurvePlan.read(name, CurvePlan.text(name));
       boolean scalability = name.equals("swap-scalability");
-      assertThat(plan.axis().points()).hasSizeGreaterThanOrEqualTo(scalability ? 8 : 9);
-      assertThat(plan.policies()).hasSize(scalability ? 3 : 5);
+      assertThat(plan.points()).hasSizeGreaterThanOrEqualTo(scalability ? 8 : 9);
+      assertThat(plan.policies()).hasSize(scalability || plan.map() != null ? 3 : 5);
       assertThat(plan.combinations(ExperimentReader.of(plan.experiment()), "x axis", "line").size())
-          .isEqualTo(plan.policies().size() * plan.axis().points().size());
+          .isEqualTo(plan.policies().size() * plan.points().size());
       assertThat(typed("show", name).out()).isEqualTo(CurvePlan.text(name));
       assertThat(typed("list").out()).contains(CurvePlan.description(name));
     }

@@ -57,12 +57,13 @@ public record CurvePlan(
    * What a map has besides a curve's axis.
    *
    * @param panels the further settings
+   * @param marks null without any
    */
-  public record Rows(Axis y, List<Axis> panels) {}
+  public record Rows(Axis y, List<Axis> panels, @Nullable MapMarks marks) {}
 
   private static final String SECTION = "curve";
   private static final List<String> NAMES =
-      List.of("random-share", "random-accesses", "random-tasks", "swap-scalability");
+      List.of("breakdown", "random-share", "random-accesses", "random-tasks", "swap-scalability");
 
   /** Copies the list; of lines with one name the second is called {@code name 2} and so on. */
   public CurvePlan {
@@ -143,7 +144,7 @@ public record CurvePlan(
           source,
           SECTION,
           curve,
-          Set.of("title", "experiment", "x", "y", "panels", "lines", "metric", "seeds"));
+          Set.of("title", "experiment", "x", "y", "panels", "marks", "lines", "metric", "seeds"));
       List<Policy> policies = new ArrayList<>();
       for (Config line : curve.getConfigList("lines")) {
         allow(source, "lines", line, Set.of("name", "set"));
@@ -165,8 +166,11 @@ public record CurvePlan(
 
   private static @Nullable Rows rows(String source, Config curve) {
     if (!curve.hasPath("y")) {
-      if (curve.hasPath("panels")) {
-        throw new ConfigError(source + ": only a map has panels; add y { name, keys, values }");
+      for (String key : List.of("panels", "marks")) {
+        if (curve.hasPath(key)) {
+          throw new ConfigError(
+              source + ": only a map has " + key + "; add y { name, keys, values }");
+        }
       }
       return null;
     }
@@ -174,7 +178,12 @@ public record CurvePlan(
     if (curve.hasPath("panels")) {
       curve.getConfigList("panels").forEach(each -> panels.add(axis(source, "panels", each)));
     }
-    return new Rows(axis(source, "y", curve.getConfig("y")), panels);
+    MapMarks marks = null;
+    if (curve.hasPath("marks")) {
+      allow(source, "marks", curve.getConfig("marks"), Set.of("x", "y", "captures"));
+      marks = MapMarks.read(source, curve.getConfig("marks"));
+    }
+    return new Rows(axis(source, "y", curve.getConfig("y")), panels, marks);
   }
 
   private static Axis axis(String source, String where, Config x) {
@@ -299,6 +308,16 @@ public record CurvePlan(
                     });
           }
         });
+  }
+
+  /**
+   * The captured programs that a map marks.
+   *
+   * @throws ConfigError if a capture does not exist
+   */
+  List<MapMarks.Program> programs() {
+    MapMarks marks = map == null ? null : map.marks();
+    return map == null || marks == null ? List.of() : marks.programs(axis, map.y());
   }
 
   /** The points of one line. Those of a map are in the order of {@link MapLayout#places}. */

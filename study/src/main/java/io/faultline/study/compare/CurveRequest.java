@@ -100,8 +100,11 @@ public record CurveRequest(
             : policies;
     String experiment = written.map(CurvePlan::experiment).orElse(inputs.typed());
     CurvePlan.Rows rows = written.map(CurvePlan::map).orElse(null);
+    // The marks of a file belong to its axes.
     if (y != null) {
-      rows = new CurvePlan.Rows(Axis.parse(Y, y), rows == null ? List.of() : rows.panels());
+      rows = new CurvePlan.Rows(Axis.parse(Y, y), rows == null ? List.of() : rows.panels(), null);
+    } else if (rows != null && typedX != null) {
+      rows = new CurvePlan.Rows(rows.y(), rows.panels(), null);
     }
     String over = axis.words() + (rows == null ? "" : " and " + rows.y().words());
     String title = written.map(CurvePlan::title).orElse(title(program, what) + " by " + over);

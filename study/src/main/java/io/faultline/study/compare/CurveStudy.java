@@ -20,6 +20,7 @@ public final class CurveStudy {
   private final Optional<ProcessSpec> program;
   private final CurvePlan plan;
   private final String definition;
+  private final List<MapMarks.Program> marked;
   private final Sampling sampling;
   private final boolean overMemory;
   private final List<String> metrics;
@@ -49,6 +50,7 @@ public final class CurveStudy {
     plan = request.plan(written, program);
     ExperimentReader base = request.inputs().reader(plan.experiment());
     definition = plan.map() == null ? "" : base.flat();
+    marked = plan.programs();
     List<Combination> combinations =
         plan.combinations(
             base,
@@ -121,7 +123,7 @@ public final class CurveStudy {
     WorkloadRuns measured = new WorkloadRuns(name, answer.sides());
     return new CurveResult(
         runs.layout()
-            .<CurveResult.View>map(layout -> MapView.of(plan, layout, measured, definition))
+            .<CurveResult.View>map(layout -> MapView.of(plan, layout, measured, marked, definition))
             .orElseGet(
                 () -> new LinesView(plan, measured, overMemory ? program : Optional.empty())),
         plan.metric(),

@@ -134,7 +134,7 @@ final class MapRegion {
     String to = values.get(chosen.last()).name();
     boolean plural =
         PLURAL.matcher(dimension.name()).matches()
-            && values.stream().allMatch(value -> value.name().matches("[0-9]+"));
+            && chosen.stream().allMatch(i -> values.get(i).name().matches("[0-9]+"));
     String some = listed(chosen.stream().map(i -> values.get(i).name()).toList(), " or ");
     if (chosen.size() > 1 && chosen.last() - chosen.first() < chosen.size() && ascends(values)) {
       if (chosen.first() == 0) {

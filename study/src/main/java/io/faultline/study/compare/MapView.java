@@ -2,16 +2,19 @@ package io.faultline.study.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.output.Block;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Terminal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The map of a curve with two axes. Its components are the keys of {@code curve.json}.
  *
+ * @param programs the captures that are marked; omitted if there are none
  * @param definition the experiment without the settings of a cell, from which a run can be repeated
  * @param notes see {@link IdleSettings}; omitted if there are none
  */
@@ -19,17 +22,25 @@ record MapView(
     String title,
     String experiment,
     RatioMap map,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MapMarks.Program> programs,
     String definition,
     Evidence evidence,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes)
     implements CurveResult.View {
 
-  static MapView of(CurvePlan plan, MapLayout layout, WorkloadRuns runs, String definition) {
+  static MapView of(
+      CurvePlan plan,
+      MapLayout layout,
+      WorkloadRuns runs,
+      List<MapMarks.Program> programs,
+      String definition) {
     String experiment = runs.experimentName(0);
     return new MapView(
         plan.title(),
         experiment,
-        RatioMap.of(plan.title(), experiment, plan.metric(), layout, runs.sides()),
+        RatioMap.of(plan.title(), experiment, plan.metric(), layout, runs.sides())
+            .with(programs.stream().flatMap(each -> Stream.ofNullable(each.mark())).toList()),
+        programs,
         definition,
         runs.evidence(),
         idleSettings(layout, runs, plan.metric()));
@@ -60,7 +71,9 @@ record MapView(
 
   @Override
   public String text(Terminal terminal) {
-    return MapText.render(map, terminal);
+    return MapText.render(map, terminal)
+        + new Block.Sentences(programs.stream().flatMap(each -> each.absence().stream()).toList())
+            .in(terminal);
   }
 
   @Override
