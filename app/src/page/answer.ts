@@ -79,7 +79,7 @@ function doubt(runs: Runner[]): string {
   ].join("\n");
 }
 
-/** The headline and four numbers, on top of the page. */
+/** The headline and its numbers, on top of the page. */
 export class Answer {
   private readonly sentence = h("h2", { "aria-live": "polite" });
   private readonly more = h("p", { class: "more" });
@@ -160,10 +160,13 @@ function chip({ setting, before, undo }: Difference): HTMLElement {
   return button(text, undo, { class: "chip", title: "Undo this change", "aria-label": `Undo ${text}` });
 }
 
-/** The numbers are those of one seed. A change is shown only if five seeds confirm its direction. */
+/** The numbers are those of one seed. A change is shown only if five seeds confirm its direction, and a 0 in all runs not at all. */
 function tiles(first?: Finished, second?: Finished, metrics: Metric[] = []): HTMLElement[] {
   const [a, b] = [first?.headline, second?.headline];
-  return NUMBERS.map(({ key, metric, label, meaning, format, change }) => {
+  const used = NUMBERS.filter(({ key, format }) =>
+    a ? [a, b].some((each) => each && format(each[key]) !== format(0)) : key === "majorFaults",
+  );
+  return [...new Set([NUMBERS[0], ...used])].map(({ key, metric, label, meaning, format, change }) => {
     const now = (b ?? a)?.[key];
     const parts: Child[] = [h("b", {}, now === undefined ? "–" : format(now))];
     if (a && b && format(a[key]) === format(b[key])) parts.push(h("small", {}, "same as A"));

@@ -17,7 +17,7 @@ export type Setting = {
   idle: string;
 };
 export type Headline = { elapsedNanos: number; majorFaults: number; pressure: number; kills: number };
-export type AreaMap = { slotsPerCell: number; cells: string };
+export type AreaMap = { slotsPerCell: number; cells: string; vmaCells: string | null };
 
 /** Counts are sums since the beginning. */
 export type Frame = {
@@ -44,6 +44,7 @@ export type Cure = { label: string; key: string; value: string };
 export type Film = {
   tasks: string[];
   owners: string[];
+  vmas: string[];
   devices: string[];
   areas: string[];
   lanes: { name: string; threads: number; endNanos: number }[];

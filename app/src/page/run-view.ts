@@ -4,14 +4,16 @@ import { BisectOffer } from "./bisect";
 import { BottlenecksPane } from "./bottlenecks";
 import { Clock } from "./clock";
 import { button, h } from "./dom";
-import { FaultPane } from "./fault/fault";
+import { contends, FaultPane } from "./fault/fault";
+import { Link } from "./link";
 import { isRunnable, picker } from "./picker";
 import { ReproducePane, ResultsPane } from "./results";
 import { Runner } from "./run";
 import { labelOf, SettingsPanel } from "./settings";
 import { Tabs } from "./tabs";
 import type { ShowStart } from "./timeline/collapse";
-import { hitsPane, swapPane } from "./timeline/panes";
+import { hitsPane } from "./timeline/panes";
+import { swapPane } from "./timeline/swap-pane";
 import { Timeline } from "./timeline/timeline";
 import { type Stage, Tour } from "./tour/tour";
 import { Versus } from "./versus";
@@ -50,6 +52,9 @@ export class RunView implements Stage {
   /** What the menu and the buttons above the settings were last made for. */
   private sourceShown = "";
 
+  /** Whether the tabs stand above the timeline. A setting does not move them back, but another experiment does. */
+  private tabsFirst = "kind" in new Link("f.").all() || "by" in new Link("map.").all();
+
   constructor(
     private readonly entries: Entry[],
     toured: boolean,
@@ -57,13 +62,15 @@ export class RunView implements Stage {
     const { clock, faults } = this;
     this.timeline = new Timeline(
       clock,
+      faults,
       (run, nanos, task) => {
         faults.follow(run, nanos, task);
         this.tabs.open(faults.name);
-        this.tabs.element.scrollIntoView({ block: "nearest", behavior: "smooth" });
+        this.tabs.element.scrollIntoView({ block: "nearest" });
       },
       this.showStart,
     );
+    faults.playing.append(...this.timeline.player.controls());
     this.tabs = new Tabs([
       faults,
       hitsPane(clock),
@@ -187,6 +194,7 @@ export class RunView implements Stage {
       return;
     }
     this.clock.select(0, Infinity);
+    this.tabsFirst = false;
     this.change(this.edited, { source });
   }
 
@@ -204,7 +212,8 @@ export class RunView implements Stage {
     this.answer.show(runs, this.differences, this.versus.tested);
     this.tour?.show(runs);
     // The tab that a step of the tour points at must be on the first screen.
-    const upper = this.tour?.pane ? this.tabs.element : this.timeline.element;
+    this.tabsFirst ||= runs.some(contends);
+    const upper = (this.tour ? this.tour.pane : this.tabsFirst) ? this.tabs.element : this.timeline.element;
     if (this.rest.firstChild !== upper) this.rest.prepend(upper);
   }
 }

@@ -32,6 +32,9 @@ const STATE = ["hits", "position", "window"] as const;
 /** With more lanes, their names are written vertically. */
 const MOST_WIDE_LANES = 7;
 
+/** So many pixels of the neighboring messages stay in view. */
+const ROOM = 60;
+
 function spans({ diagram: { rows, lanes } }: Fault): Span[] {
   return rows.flatMap(({ step, task, fault }, first): Span[] => {
     const later = (wanted: (other: Step) => boolean) =>
@@ -91,6 +94,8 @@ export class Diagram {
   private readonly lanes: number[];
   private readonly spans: Span[];
   private readonly buttons: HTMLElement[];
+  private readonly sequence: HTMLElement;
+  private scrolled = false;
 
   constructor(
     private readonly fault: Fault,
@@ -122,6 +127,7 @@ export class Diagram {
       h("div", { class: "heads", "aria-hidden": "true" }, ...heads, ...states),
       h("ol", { "aria-label": "Messages of the fault" }, ...this.buttons.map((each) => h("li", {}, each))),
     );
+    this.sequence = sequence;
     sequence.classList.toggle("two-states", hasOwn);
     sequence.style.setProperty("--lanes", `${heads.length}`);
     this.element = h("div", { class: "diagram" }, sequence, h("p", { class: "hint" }, notes(fault)));
@@ -134,7 +140,19 @@ export class Diagram {
       each.ariaCurrent = index === position ? "step" : null;
       each.tabIndex = index === position ? 0 : -1;
     });
-    if (focused) this.buttons[position]?.focus();
+    const selected = this.buttons[position];
+    if (selected) this.keepInView(selected);
+    if (focused) selected?.focus({ preventScroll: true });
+  }
+
+  /** Scrolls the diagram, but not the page. */
+  private keepInView(row: HTMLElement): void {
+    const { sequence } = this;
+    const { top, bottom } = row.getBoundingClientRect();
+    const above = top - ROOM - (sequence.firstElementChild?.getBoundingClientRect().bottom ?? 0);
+    const below = bottom + ROOM - sequence.getBoundingClientRect().bottom;
+    sequence.scrollBy({ top: Math.min(above, Math.max(0, below)), behavior: this.scrolled ? "auto" : "instant" });
+    this.scrolled = true;
   }
 
   private bars(index: number): HTMLElement[] {

@@ -1,4 +1,4 @@
-import { type CollapseEpisode, job, Latest } from "../api";
+import { type CollapseEpisode, job, Latest, type Parameters } from "../api";
 import type { Clock } from "../clock";
 import { button, h, Status } from "../dom";
 import { duration, sum } from "../figures";
@@ -6,6 +6,9 @@ import { Link } from "../link";
 import type { Run } from "../run";
 import type { Pane } from "../tabs";
 import { worstCollapse } from "../timeline/collapse";
+import type { Reel } from "../timeline/player";
+import { isShortOfMemory } from "../timeline/tracks";
+import { NextBatch } from "./batches";
 import { Diagram } from "./diagram";
 import { type Batch, colored, type Fault, KINDS, type Row } from "./faults";
 import { fieldsOf } from "./fields";
@@ -15,7 +18,7 @@ import { windowOf } from "./window";
  * The first fault at or after `at` whose number is at least `number`, and `shift` faults on from it.
  * Each of `kinds` is tried until one has a fault.
  */
-type Wanted = { kinds: string[]; at?: number; number?: number; shift?: number; scroll?: boolean } & Place;
+type Wanted = { kinds: string[]; at?: number; number?: number; shift?: number; scroll?: "focus" | "reveal" } & Place;
 
 /** A message of the fault itself, or any row of its diagram. Both count from 1, as in a link. */
 type Place = { step?: number; row?: number };
@@ -25,11 +28,17 @@ const UNLABELED = ["any", "decision", "readahead"];
 
 const BATCH = "The emulator sends a task's accesses in batches. This arrow shows one access of a batch.";
 
+/** For how many milliseconds Play stays at a message: longer if there is a change to see, or a cause to read. */
+const STAY = { plain: 350, change: 1000, cause: 2500 };
+
 const count = (run: Run, counter: string) => run.finished?.summary.vmstat[counter] ?? 0;
 const steals = (run: Run) => (run.finished?.summary.ledger.crossTalk ?? 0) > 0;
 const swapsIn = (run: Run) => ["pswpin", "zswpin", "swpin_zero", "swap_ra_hit"].some((each) => count(run, each) > 0);
 const hasFaults = (task: string) => !task.startsWith("swapoff ");
 const whole = (text?: string) => (/^\d{1,15}$/.test(text ?? "") ? Number(text) : undefined);
+
+/** Whether the messages say more about a run than its timeline does. */
+export const contends = (run: Run) => !!worstCollapse(run) || (steals(run) && !!run.film && !isShortOfMemory(run.film));
 
 const startOf = ({ fromNanos }: CollapseEpisode): Wanted => ({ kinds: ["lost", "decision"], at: fromNanos });
 const ownRows = ({ diagram, number }: Fault) => diagram.rows.flatMap((row, i) => (row.fault === number ? i : []));
@@ -51,12 +60,17 @@ function mostTelling({ faults }: Batch): number {
 }
 
 /** Follows one swap fault through the actors. The server replays the run to find it. */
-export class FaultPane implements Pane {
+export class FaultPane implements Pane, Reel {
   readonly name = "Follow a fault";
   readonly element: HTMLElement;
+
+  /** The place of the player's controls. */
+  readonly playing = h("div", { class: "row" });
+
   private readonly link = new Link("f.");
   private readonly status = new Status();
   private readonly loading = new Latest((why) => this.fail(why, true));
+  private readonly following = new NextBatch((why) => this.fail(why, true));
   private readonly runMenu = h("div", { class: "segmented", role: "group", "aria-label": "The run to follow" });
   private readonly taskMenu = h("select", { "aria-label": "Task of the fault" });
   private readonly kindMenu = h("select", { "aria-label": "Kind of fault" });
@@ -96,6 +110,13 @@ export class FaultPane implements Pane {
   private index = 0;
   private step = 0;
   private diagram?: Diagram;
+  private replaying = false;
+
+  /** Where the selected message has put the cursor. */
+  private placed?: number;
+
+  /** Pauses the player; undefined unless it is playing the diagram. */
+  private pause?: () => void;
 
   constructor(private readonly clock: Clock) {
     const { run, task, kind, number, step, row, all } = this.link.all();
@@ -104,7 +125,7 @@ export class FaultPane implements Pane {
     if (kind !== undefined && KINDS.has(kind)) {
       this.runName = run;
       this.task = task ?? "";
-      this.wanted = { kinds: [kind], number: whole(number), step: whole(step), row: whole(row) };
+      this.wanted = { kinds: [kind], number: whole(number), step: whole(step), row: whole(row), scroll: "reveal" };
       this.chosen = true;
     }
     this.kindMenu.append(...[...KINDS].map(([value, label]) => new Option(label, value)));
@@ -119,6 +140,7 @@ export class FaultPane implements Pane {
       h(
         "div",
         { class: "row" },
+        this.playing,
         this.runMenu,
         this.taskMenu,
         this.kindMenu,
@@ -142,14 +164,108 @@ export class FaultPane implements Pane {
   }
 
   opened(): void {
+    this.diagram?.select(this.step);
     this.fetch();
   }
 
   /** Shows the next readahead decision from a moment on, or the next fault of a run without readahead. */
   follow(run: Run, nanos: number, task?: string): void {
+    // The cursor may be at a rival's message, and still leads back to the chosen fault.
+    const at = nanos === this.placed && this.fault ? this.fault.nanos : Math.max(0, Math.floor(nanos));
     this.runName = run.name;
     this.task = task !== undefined && hasFaults(task) ? task : "";
-    this.choose({ kinds: ["decision", "any"], at: Math.max(0, Math.floor(nanos)) });
+    this.choose({ kinds: ["decision", "any"], at });
+  }
+
+  get isShown(): boolean {
+    return this.settled && !this.element.closest("[hidden]");
+  }
+
+  advance(run: Run | undefined, pause: () => void): number | undefined {
+    const { clock, fault } = this;
+    if (this.wanted || this.replaying) return 0;
+    const begins = !this.pause;
+    if (begins) {
+      this.pause = pause;
+      this.element.classList.add("playing");
+      this.drawn.scrollIntoView({ block: "nearest" });
+    }
+    if (clock.cursor !== undefined && clock.cursor !== this.placed) {
+      this.runName = run?.name;
+      return this.playFrom(clock.cursor);
+    }
+    if (begins && fault && !this.chosen && fault.nanos >= clock.from && fault.nanos <= clock.to) {
+      this.chosen = true;
+      this.select(0);
+      return this.stay;
+    }
+    const stay = this.chosen ? this.playNext() : undefined;
+    return stay === undefined && begins ? this.playFrom(clock.from) : stay;
+  }
+
+  stop(): void {
+    if (!this.pause) return;
+    this.pause = undefined;
+    this.element.classList.remove("playing");
+    this.body.style.minHeight = "";
+    if (!this.replaying && this.fault) this.status.say("");
+    this.announced.textContent = this.fault?.diagram.rows[this.row]?.step.sentence ?? "";
+    this.remember();
+  }
+
+  private get stay(): number {
+    const diagram = this.fault?.diagram;
+    const row = diagram?.rows[this.row];
+    if (diagram?.cause?.row === this.row) return STAY.cause;
+    return row?.changed.length || row?.ownChanged.length ? STAY.change : STAY.plain;
+  }
+
+  private playFrom(at: number): number {
+    this.hadTask = true;
+    this.placed = this.clock.cursor;
+    this.wanted = { kinds: ["decision", "any"], at, step: 1 };
+    this.chosen = true;
+    this.fetch();
+    return STAY.plain;
+  }
+
+  /** The diagrams of consecutive faults overlap, so each begins at its first message that is later than the last shown. */
+  private playNext(): number | undefined {
+    const { batch, fault, run, clock } = this;
+    const now = fault?.diagram.rows[this.row]?.step.nanos;
+    if (!batch || !fault || !run || now === undefined) return undefined;
+    const next = this.following.of(batch, this.index, this.query(run, this.kind));
+    const below = fault.diagram.rows[this.diagram?.shown[this.step + 1] ?? -1];
+    if (below) {
+      if (below.step.nanos > clock.to) return undefined;
+      this.select(this.step + 1);
+      return this.stay;
+    }
+    const isNew = ({ step, essential }: Row) => step.nanos > now && (essential || this.all.checked);
+    for (const each of next ? [batch, next] : [batch]) {
+      const index = each.faults.findIndex(({ number, diagram }) => number > fault.number && diagram.rows.some(isNew));
+      const rows = each.faults[index]?.diagram.rows;
+      if (!rows) continue;
+      if ((rows.find(isNew)?.step.nanos ?? 0) > clock.to) return undefined;
+      // A shorter diagram must not pull up the timeline below it.
+      this.body.style.minHeight = `${this.body.offsetHeight}px`;
+      this.batch = each;
+      this.status.say("");
+      this.open(index, { row: rows.findIndex(isNew) + 1 });
+      return this.stay;
+    }
+    if (next || !batch.later) return undefined;
+    this.following.of(batch, batch.faults.length, this.query(run, this.kind));
+    this.status.say("Replaying the run…");
+    return STAY.plain;
+  }
+
+  private query({ parameters }: Run, kind: string): Parameters {
+    return { ...parameters, "fault.kind": kind, "fault.task": this.task };
+  }
+
+  private get selected(): HTMLElement | null {
+    return this.drawn.querySelector("[aria-current]");
   }
 
   /** Shows the miss with which a collapse began. */
@@ -157,7 +273,7 @@ export class FaultPane implements Pane {
     this.runName = run.name;
     this.task = episode.task;
     this.all.checked = false;
-    this.choose({ ...startOf(episode), scroll: true });
+    this.choose({ ...startOf(episode), scroll: "focus" });
   }
 
   /** The replay must not take the server's time from a run. */
@@ -186,9 +302,10 @@ export class FaultPane implements Pane {
 
   /** After a change of the settings, a visitor who has chosen a fault stays at the cursor of the timeline. */
   private forget(): void {
+    this.pause?.();
     const { fault } = this;
     const cursor = this.chosen ? this.clock.cursor : undefined;
-    this.loading.stop();
+    this.stopLoading();
     this.link.replace({});
     if (cursor === undefined) {
       this.runName = undefined;
@@ -197,7 +314,7 @@ export class FaultPane implements Pane {
       this.chosen = false;
     } else {
       this.hadTask = true;
-      const inFault = fault && cursor >= fault.nanos && cursor <= fault.nanos + fault.latencyNanos;
+      const inFault = fault && cursor === this.placed;
       this.wanted = { kinds: [...new Set([this.kind, "decision", "any"])], at: inFault ? fault.nanos : cursor };
     }
     this.batch = undefined;
@@ -205,7 +322,14 @@ export class FaultPane implements Pane {
     this.showControls();
   }
 
+  private stopLoading(): void {
+    this.loading.stop();
+    this.following.forget();
+    this.replaying = false;
+  }
+
   private choose(wanted: Wanted): void {
+    this.pause?.();
     this.wanted = wanted;
     this.chosen = true;
     this.fetch();
@@ -236,17 +360,20 @@ export class FaultPane implements Pane {
     this.runName = run.name;
     this.showRun();
     this.status.say("Replaying the run…");
+    this.stopLoading();
+    this.replaying = true;
     this.loading.begin(async (signal) => {
       for (const kind of wanted.kinds) {
-        const query = { "fault.kind": kind, "fault.task": task };
         const place = { "fault.at": `${wanted.at ?? 0}`, "fault.number": `${wanted.number ?? 0}` };
-        this.batch = await job<Batch>("faults", { ...run.parameters, ...query, ...place }, signal);
+        this.batch = await job<Batch>("faults", { ...this.query(run, kind), ...place }, signal);
         this.kind = kind;
         if (this.batch.faults.length === 0) continue;
+        this.replaying = false;
         this.status.say("");
         const index = Math.max(0, this.batch.wanted + (wanted.shift ?? 0));
         this.open(this.chosen || collapse ? index : mostTelling(this.batch), wanted);
-        if (wanted.scroll) this.scroll();
+        if (wanted.scroll === "focus") this.scroll();
+        else if (wanted.scroll) this.selected?.scrollIntoView({ block: "nearest" });
         return;
       }
       this.fail(`This run has no such fault${task && ` of ${task}`}.`);
@@ -254,6 +381,8 @@ export class FaultPane implements Pane {
   }
 
   private fail(why: string, failed = false): void {
+    this.pause?.();
+    this.stopLoading();
     if (failed) this.batch = undefined;
     this.status.say(why, failed);
     this.body.hidden = true;
@@ -264,9 +393,10 @@ export class FaultPane implements Pane {
   private turn(by: number): void {
     const { batch, fault } = this;
     if (!batch || !fault || !this.canTurn(by)) return;
+    this.pause?.();
     this.chosen = true;
     if (batch.faults[this.index + by]) {
-      this.loading.stop();
+      this.stopLoading();
       this.status.say("");
       this.open(this.index + by);
     } else if (by > 0) this.choose({ kinds: [this.kind], number: fault.number + 1 });
@@ -308,7 +438,7 @@ export class FaultPane implements Pane {
     this.body.inert = false;
     this.showControls();
     this.draw(selected);
-    if (this.chosen) this.announced.textContent = `${title}, ${when}.`;
+    if (this.chosen && !this.pause) this.announced.textContent = `${title}, ${when}.`;
   }
 
   /** Draws the diagram, and selects a row or the last one that is drawn before it. */
@@ -323,7 +453,7 @@ export class FaultPane implements Pane {
   /** Brings the diagram into view, and gives its selected message the focus. */
   private scroll(): void {
     this.element.scrollIntoView();
-    this.drawn.querySelector<HTMLElement>("[aria-current]")?.focus();
+    this.selected?.focus();
   }
 
   private redraw(): void {
@@ -334,7 +464,9 @@ export class FaultPane implements Pane {
   private showControls(): void {
     const tasks = (this.batch?.tasks ?? []).filter(hasFaults);
     const values = [...new Set(["", ...tasks, this.task])];
-    this.taskMenu.replaceChildren(...values.map((task) => new Option(task || "Any task", task)));
+    // New options would close a menu that is open while the diagram plays.
+    if (`${values}` !== `${[...this.taskMenu.options].map(({ value }) => value)}` || this.taskMenu.length === 0)
+      this.taskMenu.replaceChildren(...values.map((task) => new Option(task || "Any task", task)));
     this.taskMenu.value = this.task;
     this.taskMenu.hidden = tasks.length < 2 && this.task === "";
     this.kindMenu.value = this.kind;
@@ -366,6 +498,7 @@ export class FaultPane implements Pane {
   }
 
   private stepTo(step: number): void {
+    this.pause?.();
     this.chosen = true;
     this.select(step);
     const inDiagram = this.drawn.contains(document.activeElement);
@@ -383,9 +516,15 @@ export class FaultPane implements Pane {
     this.back.ariaDisabled = `${this.step === 0}`;
     this.forward.ariaDisabled = `${this.step === last}`;
     this.detail.replaceChildren(...this.described(fault, row));
-    // The cursor stays within the chosen fault, so that the timeline leads back to it.
-    if (this.chosen) this.clock.reveal(row.fault === fault.number ? row.step.nanos : fault.nanos);
+    if (this.chosen) this.place(row.step.nanos);
     this.remember();
+  }
+
+  private place(nanos: number): void {
+    const { clock } = this;
+    if (this.pause && nanos >= clock.from && nanos < clock.to) clock.moveTo(nanos);
+    else clock.reveal(nanos);
+    this.placed = clock.cursor;
   }
 
   private described({ diagram }: Fault, { step, task }: Row): HTMLElement[] {
@@ -407,8 +546,9 @@ export class FaultPane implements Pane {
     ];
   }
 
+  /** Not while playing: browsers limit how often an address may change. */
   private remember(): void {
-    if (!this.chosen) return;
+    if (!this.chosen || this.pause) return;
     const { fault } = this;
     const step = fault ? ownRows(fault).indexOf(this.row) + 1 : 0;
     this.link.replace({

@@ -6,6 +6,8 @@ import "./fault";
 import "./answer";
 import "./comparison";
 import "./timeline";
+import "./play";
+import "./swap-map";
 import "./tour";
 import "./advise";
 import "./bottlenecks";

@@ -49,7 +49,7 @@ const firstScreen = () => [
   answer.locator("h2"),
   answer.locator(".numbers"),
   answer.locator("button.chip"),
-  page.locator(".rest canvas"),
+  page.locator(".rest :is(canvas, .fault)"),
 ];
 
 test("the answer is on top, and its numbers are those of the copied command, experiment and report", async (t) => {
@@ -77,8 +77,9 @@ test("the answer is on top, and its numbers are those of the copied command, exp
 
   typed(`${await copied("command")} --out work/run`);
   const summary: Summary = JSON.parse(read("work/run/summary.json"));
-  const [time, faults, , kills] = await answer.locator("dd b").allInnerTexts();
-  assert.deepEqual([time, faults, kills], [elapsed(summary.virtualNanos), count(summary.vmstat.pgmajfault ?? -1), "0"]);
+  const [time, faults] = await answer.locator("dd b").allInnerTexts();
+  assert.deepEqual([time, faults], [elapsed(summary.virtualNanos), count(summary.vmstat.pgmajfault ?? -1)]);
+  assert.equal(await answer.locator("dt", { hasText: "Kills" }).count(), 0);
   assert.equal(await copied("experiment"), read("work/run/experiment.conf"));
   const [download] = await Promise.all([page.waitForEvent("download"), press("Save report.html")]);
   assert.ok(read(await download.path()) === read("work/run/report.html"));

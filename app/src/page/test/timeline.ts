@@ -147,12 +147,12 @@ test("the keyboard moves the cursor and the range, and passes a row of phases in
   await settled();
   assert.deepEqual(await values("Memory"), means);
 
-  const [seq, rnd] = await timeline.locator(".phases").all();
-  assert.ok(seq && rnd);
+  const seq = timeline.locator(".phases");
+  assert.equal(await seq.locator(".name").innerText(), "Phases of p1.seq");
   await seq.getByRole("button").first().press("ArrowRight");
   assert.match(await seq.locator(".tip").innerText(), /^p1.seq.* wide .*lost to other tasks: \d+ to p2.rnd/);
   await page.keyboard.press("Tab");
-  assert.equal(await rnd.locator(".tip").innerText(), await rnd.getByRole("button").first().getAttribute("aria-label"));
+  assert.equal(await page.locator(":focus").innerText(), "Hits earned");
   await seq
     .getByRole("button", { name: / wide / })
     .first()
@@ -215,10 +215,11 @@ test("two runs with other tasks and lengths share the tracks, and a kill says wh
   assert.match(`${await picture(/^Memory/).getAttribute("aria-label")}`, /p1 in run A: .*leak in run B: /);
   const maps = () =>
     page.getByRole("img", { name: /cells are in use/ }).evaluateAll((all) => all.map((map) => map.ariaLabel));
-  const atEnd = await maps();
-  assert.equal(atEnd.length, 2);
-  await axis.press("Home");
-  assert.notDeepEqual(await maps(), atEnd);
+  await settled();
+  const atStart = await maps();
+  assert.equal(atStart.length, 4);
+  for (const key of ["Home", "PageDown"]) await axis.press(key);
+  assert.notDeepEqual(await maps(), atStart);
   await kill.click();
   await inspect("timeline-two");
   await tab("Hits");
@@ -279,4 +280,25 @@ test("memory and pressure come before readahead if the run is short of memory", 
       order,
     );
   }
+});
+
+test("tiles and tracks that no run uses are left out, and the diagram of the trap is on the first screen", async () => {
+  const tiles = () => page.locator(".numbers dt").allInnerTexts();
+  const rows = async () => (await timeline.locator(".counter h3 .term, .phases .name").allInnerTexts()).join();
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await open("trap");
+  await settled();
+  assert.deepEqual(await tiles(), ["Elapsed time", "Major faults"]);
+  assert.equal(await rows(), "Readahead window,Phases of report.scan,Hits earned");
+  for (const part of [".heads", ".culprit"]) {
+    const box = await page.locator(`.sequence ${part}`).boundingBox();
+    assert.ok(box && box.y > 0 && box.y + box.height <= 900, `${part} is at ${box?.y}`);
+  }
+  assert.equal(await page.evaluate(() => scrollY), 0);
+  await page.setViewportSize({ width: 1280, height: 800 });
+
+  await link({ "a.source": "desktop-and-leak", "b.source": "trap" });
+  await settled();
+  assert.deepEqual(await tiles(), ["Elapsed time", "Major faults", "Memory pressure", "Kills"]);
+  assert.match(await rows(), /Memory,Swap,.*Pressure.*Phases of report\.scan/);
 });

@@ -17,14 +17,14 @@ function told(episode: Episode): string {
   return `${episode.task}, ${duration(episode.fromNanos)} to ${duration(episode.toNanos)}: ${count(episode.windows)} ${episode.wide ? "wide" : "narrow"} windows, ${number(episode.meanPages)} pages on average. Hits lost to other tasks: ${lost.join(", ") || "none"}.`;
 }
 
-/** A row for each task of each run, if any task changes between wide and narrow windows. */
+/** A row in each run for each task that changes between wide and narrow windows in any run. */
 export function phases(runs: Run[], colours: Colours, clock: Clock): Plan[] {
   const rows = union(runs.map((run) => run.film?.tasks)).flatMap((task) =>
     runs.map((run) => ({ run, task, episodes: run.finished?.episodes.filter((each) => each.task === task) ?? [] })),
   );
-  if (!rows.some(({ episodes }) => episodes.length > 1)) return [];
+  const changing = new Set(rows.filter(({ episodes }) => episodes.length > 1).map(({ task }) => task));
   return rows
-    .filter(({ episodes }) => episodes.length > 0)
+    .filter(({ task, episodes }) => changing.has(task) && episodes.length > 0)
     .map(({ run, task, episodes }) => ({
       key: ["phases", task, run.name, runs.length, run.parameters, colours.task(task)],
       make() {

@@ -11,21 +11,21 @@ import { coloursOf } from "./colours";
 import { frameAt, framesOf } from "./films";
 import { flow, mostHits } from "./flow";
 import { moment } from "./row";
-import { SwapMap } from "./swap-map";
 
 /** A run at the start of the range, at the cursor, and at the end of the range. */
-type Scene = { run: Run; film: Film; from: Frame; at: Frame; to: Frame };
+export type Scene = { run: Run; film: Film; from: Frame; at: Frame; to: Frame };
 
 /** Makes the content of each run's column. It is called whenever a frame changes. */
 type Columns = (scenes: Scene[]) => Child[][];
 
-function pane(
+export function pane(
   name: string,
   caption: string,
   clock: Clock,
   has: (film: Film, run: Run) => boolean,
   columns: Columns,
-): Pane {
+  now: (runs: Run[]) => number = () => clock.at,
+): Pane & { redraw(): void } {
   const when = h("b");
   const words = h("span");
   const place = h("div", { class: "runs" });
@@ -35,10 +35,10 @@ function pane(
   const draw = () => {
     if (!element.offsetParent) return;
     if (!words.firstChild) words.append(...explained(caption));
-    when.textContent = `At ${moment(clock.at, clock)}.`;
+    when.textContent = `At ${moment(now(runs), clock)}.`;
     const scenes = runs.flatMap((run) => {
       const frames = framesOf(run, clock);
-      const [from, at, to] = [clock.from, clock.at, clock.to].map((nanos) => frameAt(frames, nanos));
+      const [from, at, to] = [clock.from, now(runs), clock.to].map((nanos) => frameAt(frames, nanos));
       return run.film && from && at && to ? { run, film: run.film, from, at, to } : [];
     });
     const wanted = scenes.flatMap(({ run, from, at, to }) => [run.finished, from, at, to]);
@@ -53,6 +53,10 @@ function pane(
     name,
     element,
     opened: draw,
+    redraw() {
+      shown = [];
+      draw();
+    },
     show(all) {
       runs = all;
       draw();
@@ -94,29 +98,3 @@ export const hitsPane = (clock: Clock): Pane =>
       ]);
     },
   );
-
-export function swapPane(clock: Clock): Pane {
-  const maps = new Map<string, SwapMap>();
-  return pane(
-    "Swap map",
-    "Which process owns the slots. In a fainter cell, more slots are free or their pages are back in memory.",
-    clock,
-    ({ frames }) => frames.some(({ where }) => where.slots > 0),
-    (scenes) => {
-      const colours = coloursOf(scenes.map(({ run }) => run));
-      const before = new Map(maps);
-      maps.clear();
-      return scenes.map(({ run, film, at }) => {
-        const owners = film.owners.map((name) => ({ name, colour: colours.owner(name) }));
-        const figures = at.where.areas.map((area, i) => {
-          const key = JSON.stringify([run.name, film.areas[i], owners]);
-          const map = before.get(key) ?? new SwapMap(film.areas[i] ?? "", owners);
-          maps.set(key, map);
-          map.show(area);
-          return map.element;
-        });
-        return figures.length ? figures : ["This machine has no swap."];
-      });
-    },
-  );
-}

@@ -7,16 +7,26 @@ import type { Run } from "../run";
 /** At speed 1 the range takes so long. */
 const MILLIS = 12_000;
 
+const SPEEDS = [0.25, 1, 4];
+
+/** The diagram of messages, which sets the pace while it is shown. */
+export interface Reel {
+  readonly isShown: boolean;
+
+  /**
+   * Shows the next message, and returns for how many milliseconds it should stay; undefined at the end.
+   * If the visitor has moved the cursor, it goes on from there in the given run.
+   */
+  advance(run: Run | undefined, pause: () => void): number | undefined;
+
+  stop(): void;
+}
+
 /** Moves the cursor: by playing, or from one readahead decision to the next. */
 export class Player {
-  private readonly play = button("Play", () => this.toggle(), { class: "play" });
-  private readonly speed = h(
-    "select",
-    { "aria-label": "Speed" },
-    ...[0.25, 1, 4].map((speed) => new Option(`${speed}×`, `${speed}`, false, speed === 1)),
-  );
+  private readonly pairs: { play: HTMLElement; menu: HTMLSelectElement }[] = [];
+  private speed = 1;
   readonly next = button("Next decision", () => this.step(), { title: "Move to the next readahead decision" });
-  readonly controls = [this.play, this.speed, this.next];
   private readonly fetching = new Latest((why) => this.status.say(why, true));
   private request = 0;
 
@@ -25,6 +35,7 @@ export class Player {
 
   constructor(
     private readonly clock: Clock,
+    private readonly reel: Reel,
     private readonly status: Status,
     private readonly run: () => Run | undefined,
     private readonly decided: (run: Run, task: string) => void,
@@ -40,6 +51,19 @@ export class Player {
     this.status.say("");
   }
 
+  /** A button and a menu of speeds. The timeline and the diagram each have a pair. */
+  controls(): HTMLElement[] {
+    const play = button("Play", () => this.toggle(), { class: "play" });
+    const speeds = SPEEDS.map((speed) => new Option(`${speed}×`, `${speed}`, false, speed === this.speed));
+    const menu = h("select", { "aria-label": "Speed" }, ...speeds);
+    menu.addEventListener("change", () => {
+      this.speed = Number(menu.value);
+      this.showControls();
+    });
+    this.pairs.push({ play, menu });
+    return [play, menu];
+  }
+
   toggle(): void {
     if (this.isPlaying) this.pause();
     else this.start();
@@ -48,24 +72,45 @@ export class Player {
   pause(): void {
     cancelAnimationFrame(this.request);
     this.request = 0;
-    this.play.textContent = "Play";
+    this.showControls();
+    this.reel.stop();
     this.clock.remember();
     this.clock.tell();
   }
 
+  private showControls(): void {
+    for (const { play, menu } of this.pairs) {
+      play.textContent = this.isPlaying ? "Pause" : "Play";
+      menu.value = `${this.speed}`;
+    }
+  }
+
   private start(): void {
-    const { clock } = this;
+    const { clock, reel } = this;
     let last = performance.now();
+    let due = 0;
     const advance = (millis: number) => {
-      clock.moveTo(clock.at + Math.max(1, ((millis - last) * Number(this.speed.value) * clock.span) / MILLIS));
+      // Another view has replaced this one, and owns the link now.
+      if (!this.next.isConnected) return;
+      const passed = (millis - last) * this.speed;
       last = millis;
-      if (clock.at < clock.to) this.request = requestAnimationFrame(advance);
+      let goesOn = true;
+      if (reel.isShown) {
+        due -= passed;
+        const stay = due > 0 ? due : reel.advance(this.run(), () => this.pause());
+        goesOn = stay !== undefined;
+        due = stay ?? 0;
+      } else {
+        clock.moveTo(clock.at + Math.max(1, (passed * clock.span) / MILLIS));
+        goesOn = clock.at < clock.to;
+      }
+      if (goesOn) this.request = requestAnimationFrame(advance);
       else this.pause();
     };
-    if (clock.at === clock.to) clock.moveTo(clock.from);
+    if (!reel.isShown && clock.at === clock.to) clock.moveTo(clock.from);
     this.forget();
-    this.play.textContent = "Pause";
     this.request = requestAnimationFrame(advance);
+    this.showControls();
   }
 
   private step(): void {

@@ -9,7 +9,7 @@ import { Refiner } from "./films";
 import { cursorKey, listenToPointer, rangeKey, ZOOM } from "./gestures";
 import { lanes } from "./lanes";
 import { collapses, kills, phases } from "./marks";
-import { Player } from "./player";
+import { Player, type Reel } from "./player";
 import { moment, type Picked, type Plan, type Row } from "./row";
 import { ruler } from "./ruler";
 import { HITS, isShortOfMemory, MEMORY, type Track, WAITS, WINDOWS } from "./tracks";
@@ -37,7 +37,7 @@ export class Timeline {
     this.cursor,
   );
   private readonly tracks = h("div", { class: "tracks" }, this.axis, this.stack);
-  private readonly player: Player;
+  readonly player: Player;
   private readonly refiner: Refiner;
   private rows = new Map<string, Row>();
   private runs: Run[] = [];
@@ -51,11 +51,13 @@ export class Timeline {
 
   constructor(
     private readonly clock: Clock,
+    reel: Reel,
     private readonly followed: (run: Run, nanos: number, task?: string) => void,
     private readonly showStart: ShowStart,
   ) {
     this.player = new Player(
       clock,
+      reel,
       this.status,
       () => this.chosen,
       (run, task) => this.pick({ run, task }),
@@ -77,7 +79,7 @@ export class Timeline {
         "header",
         { class: "row" },
         h("h2", {}, term("Timeline", HELP)),
-        h("div", { class: "row" }, ...this.player.controls),
+        h("div", { class: "row" }, ...this.player.controls(), this.player.next),
         this.which,
         h("div", { class: "row zoom" }, zoom("−", "Zoom out", ZOOM), zoom("+", "Zoom in", 1 / ZOOM), this.whole),
         button("Follow this fault", () => this.follow(), { class: "primary" }),

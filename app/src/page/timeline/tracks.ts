@@ -72,6 +72,24 @@ export function isShortOfMemory({ kills, frames }: Film): boolean {
   return kills.length > 0 || (last !== undefined && last.some > NOTABLE_PRESSURE * last.nanos);
 }
 
+/** Whether pages only come back from swap. Memory and swap then repeat the progress of the tasks. */
+function onlySwapsIn({ owners, frames }: Film): boolean {
+  const pages = ({ where }: Frame) => where.swapped + sum(where.memory.slice(0, owners.length + 1));
+  return frames.every((frame, i) => {
+    const before = frames[i - 1] ?? frame;
+    return pages(frame) === pages(before) && frame.where.swapped <= before.where.swapped;
+  });
+}
+
+/** Whether nine in ten values are within a third of the highest, which leaves room for the start and the end. */
+function isFlat({ frames }: Film, value: Series["value"]): boolean {
+  const values = frames.map((frame, i) => value(frame, frames[i - 1] ?? frame)).filter(Number.isFinite);
+  const low = (2 / 3) * Math.max(...values);
+  return values.filter((each) => each < low).length <= values.length / 10;
+}
+
+const queue = (device: number) => ratio((frame) => frame.held[device], time);
+
 export const WINDOWS: Track = {
   name: "Readahead window",
   unit: "pages",
@@ -116,6 +134,7 @@ export const MEMORY: Track[] = [
         { name: "swap cache", colour: "--swap-cache" },
         { name: "page tables", colour: "--page-tables" },
       ].map((each, i) => ({ ...each, value: ({ where }) => PAGE_BYTES * (where.memory[i] ?? 0) })),
+    matters: (film) => !onlySwapsIn(film),
   },
   {
     name: "Swap",
@@ -127,6 +146,7 @@ export const MEMORY: Track[] = [
       { name: "slots in use", colour: "--series-7", value: ({ where }) => PAGE_BYTES * where.slots },
       { name: "swapped out", colour: "--series-5", filled: true, value: ({ where }) => PAGE_BYTES * where.swapped },
     ],
+    matters: (film) => !onlySwapsIn(film),
   },
   {
     name: "zswap",
@@ -154,6 +174,7 @@ export const MEMORY: Track[] = [
           value: (...frames) => Math.max(0, Math.min(1, share(...frames))),
         };
       }),
+    matters: ({ frames }) => frames.slice(-1).some(({ some, nanos }) => percent(some / nanos) !== percent(0)),
   },
 ];
 
@@ -198,7 +219,8 @@ export const WAITS: Track[] = [
       film.devices.map((name, i) => ({
         name,
         colour: colours.device(name),
-        value: ratio((frame) => frame.held[i], time),
+        value: queue(i),
       })),
+    matters: (film) => film.devices.some((_, i) => !isFlat(film, queue(i))),
   },
 ];

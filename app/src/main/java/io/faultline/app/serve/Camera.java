@@ -36,6 +36,7 @@ final class Camera implements MachineObserver {
   record Film(
       List<String> tasks,
       List<String> owners,
+      List<String> vmas,
       List<String> devices,
       List<String> areas,
       List<Lanes.Lane> lanes,
@@ -101,6 +102,7 @@ final class Camera implements MachineObserver {
   private final Consumer<Film> audience;
   private final long from;
   private final long to;
+  private final int firstSlot;
   private final Cast devices;
   private final long[] calls = new long[Palette.SERIES];
   private final long[] pages = new long[Palette.SERIES];
@@ -127,15 +129,16 @@ final class Camera implements MachineObserver {
 
   /** A camera that shows what it has five times a second, and at the end. */
   Camera(Experiment experiment, Consumer<Film> audience) {
-    this(experiment, 0, Long.MAX_VALUE, audience);
+    this(experiment, 0, Long.MAX_VALUE, Census.WHOLE, audience);
   }
 
   /** A camera that ends the run after a time range, and shows only the complete film of it. */
-  Camera(Experiment experiment, long from, long to, Consumer<Film> audience) {
+  Camera(Experiment experiment, long from, long to, int firstSlot, Consumer<Film> audience) {
     this.experiment = experiment.arranged();
     this.audience = audience;
     this.from = from;
     this.to = to;
+    this.firstSlot = firstSlot;
     apart = isWhole() ? 1 << 12 : (to - from) / (MOST_FRAMES - 4) + 1;
     devices = Cast.inOrder(this.experiment.devices().stream().map(DeviceSpec::name).toList());
     held = new long[devices.size()];
@@ -151,7 +154,7 @@ final class Camera implements MachineObserver {
     view = seen;
     tasks = Cast.ofTasks(experiment, seen.tasks());
     stories = new Stories(tasks.names());
-    census = new Census(seen, experiment.swapAreas().size());
+    census = new Census(seen, experiment, firstSlot);
     lanes = new Lanes(seen, tasks);
     take(0, false);
   }
@@ -248,6 +251,7 @@ final class Camera implements MachineObserver {
           new Film(
               tasks.names(),
               counter.owners.names(),
+              counter.vmas.names(),
               devices.names(),
               experiment.swapAreas().stream().map(SwapAreaSpec::name).toList(),
               threads.all(),

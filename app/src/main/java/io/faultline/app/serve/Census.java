@@ -1,12 +1,19 @@
 package io.faultline.app.serve;
 
 import io.faultline.actors.machine.MachineView;
+import io.faultline.config.Experiment;
+import io.faultline.config.ProcessSpec;
+import io.faultline.config.TaskSpec;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.study.chart.Palette;
 import io.faultline.study.report.Cast;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Looks where the pages are: in memory, in zswap, and in which part of each swap area. */
 final class Census {
@@ -23,19 +30,27 @@ final class Census {
   record Count(long[] memory, long[] zswap, long slots, long swapped, List<AreaMap> areas) {}
 
   /**
-   * A swap area, as far as it was ever used.
+   * A swap area as far as it was ever used, or single slots of it.
    *
    * @param cells a character each: a dot for no page; else '0' + 5 * owner + the quarters of the
    *     cell whose pages are on swap alone, where owner 8 is several
+   * @param vmaCells the same with VMAs and tmpfs objects as owners; null if they are the same
    */
-  record AreaMap(long slotsPerCell, String cells) {}
+  record AreaMap(long slotsPerCell, String cells, @Nullable String vmaCells) {}
+
+  /** As the first slot of the maps, it asks for whole areas. Slot 0 is an area's header. */
+  static final int WHOLE = 0;
 
   static final int CELLS = 1024;
   private static final int MOST_AREAS = 4;
 
   final Cast owners;
+  final Cast vmas;
   private final MachineView view;
   private final int[] ownerOfVma;
+  private final int[] partOfVma;
+  private final boolean vmasDiffer;
+  private final int firstSlot;
 
   /** Of each area, the base-2 logarithm of the slots in a cell; it grows with the highest slot. */
   private final int[] shifts;
@@ -43,13 +58,46 @@ final class Census {
   private boolean widened;
   private long ptes;
 
-  Census(MachineView view, int areas) {
+  /**
+   * Its maps have a cell for each slot from {@code firstSlot} on, unless that is {@link #WHOLE}.
+   */
+  Census(MachineView view, Experiment experiment, int firstSlot) {
     this.view = view;
-    List<String> ofVma = view.vmas().stream().map(vma -> vma.replaceFirst("\\..*", "")).toList();
+    this.firstSlot = firstSlot;
+    List<String> names = view.vmas();
+    Set<String> foreground = foreground(experiment);
+    List<Integer> order =
+        IntStream.range(0, names.size())
+            .boxed()
+            .sorted(Comparator.comparing(vma -> !foreground.contains(names.get(vma))))
+            .toList();
+    vmas = Cast.inOrder(order.stream().map(names::get).toList());
+    partOfVma = new int[names.size()];
+    for (int place = 0; place < partOfVma.length; place++) {
+      partOfVma[order.get(place)] = vmas.part(place);
+    }
+    List<String> ofVma = names.stream().map(vma -> vma.replaceFirst("\\..*", "")).toList();
     List<String> all = ofVma.stream().distinct().toList();
     owners = Cast.inOrder(all);
     ownerOfVma = ofVma.stream().mapToInt(owner -> owners.part(all.indexOf(owner))).toArray();
-    shifts = new int[Math.min(MOST_AREAS, areas)];
+    vmasDiffer = !Arrays.equals(ownerOfVma, partOfVma);
+    shifts = new int[Math.min(MOST_AREAS, experiment.swapAreas().size())];
+  }
+
+  /** The VMAs and objects of the foreground tasks, which take the first colors, as those do. */
+  private static Set<String> foreground(Experiment experiment) {
+    Set<String> names = new HashSet<>();
+    for (ProcessSpec process : experiment.processes()) {
+      for (TaskSpec task : process.tasks()) {
+        if (!task.background()) {
+          names.add(
+              task.target() == TaskSpec.Target.VMA
+                  ? process.name() + "." + task.vma()
+                  : task.vma());
+        }
+      }
+    }
+    return names;
   }
 
   /** What a count costs. */
@@ -61,6 +109,7 @@ final class Census {
     long[] memory = new long[owners.size() + 4];
     long[] zswap = new long[owners.size()];
     int[][] met = new int[shifts.length][CELLS];
+    int[][] vmasMet = new int[shifts.length][CELLS];
     int[][] swapped = new int[shifts.length][CELLS];
     long[] unmapped = {0};
     widened = false;
@@ -74,8 +123,11 @@ final class Census {
               if (entry != SwapEntry.NONE && SwapEntry.area(entry) < shifts.length) {
                 int area = SwapEntry.area(entry);
                 int cell = cell(area, SwapEntry.slot(entry));
-                met[area][cell] |= 1 << owner;
-                swapped[area][cell] += mapped ? 0 : 1;
+                if (cell >= 0 && cell < CELLS) {
+                  met[area][cell] |= 1 << owner;
+                  vmasMet[area][cell] |= 1 << partOfVma[vma];
+                  swapped[area][cell] += mapped ? 0 : 1;
+                }
               }
             });
     if (widened) {
@@ -91,12 +143,21 @@ final class Census {
         view.usedSlots(),
         unmapped[0],
         IntStream.range(0, shifts.length)
-            .mapToObj(area -> map(1L << shifts[area], met[area], swapped[area]))
+            .mapToObj(
+                area -> {
+                  long slots = 1L << shifts[area];
+                  return new AreaMap(
+                      slots,
+                      cells(slots, met[area], swapped[area]),
+                      vmasDiffer ? cells(slots, vmasMet[area], swapped[area]) : null);
+                })
             .toList());
   }
 
-  /** Slot 0 is the area's header. */
   private int cell(int area, int slot) {
+    if (firstSlot != WHOLE) {
+      return slot - firstSlot;
+    }
     while ((slot - 1) >> shifts[area] >= CELLS) {
       shifts[area]++;
       widened = true;
@@ -104,7 +165,7 @@ final class Census {
     return (slot - 1) >> shifts[area];
   }
 
-  private static AreaMap map(long slots, int[] met, int[] swapped) {
+  private static String cells(long slots, int[] met, int[] swapped) {
     char[] cells = new char[CELLS];
     for (int cell = 0; cell < CELLS; cell++) {
       int owner =
@@ -114,6 +175,6 @@ final class Census {
       long quarters = (4L * swapped[cell] + slots - 1) / slots;
       cells[cell] = met[cell] == 0 ? '.' : (char) ('0' + 5L * owner + quarters);
     }
-    return new AreaMap(slots, new String(cells));
+    return new String(cells);
   }
 }

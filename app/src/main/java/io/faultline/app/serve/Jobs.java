@@ -131,7 +131,7 @@ final class Jobs {
   }
 
   /** A finer film of a time range. The run is repeated up to the end of that range. */
-  static Job film(Choice choice, long from, long to) {
+  static Job film(Choice choice, long from, long to, int firstSlot) {
     if (from < 0 || to <= from) {
       throw new Refusal(Refusal.WRONG, "from must be at least 0 and less than to");
     }
@@ -139,7 +139,7 @@ final class Jobs {
       List<Camera.Film> films = new ArrayList<>();
       Experiment experiment = choice.experiment();
       new SingleRun(experiment)
-          .watchedBy(new Camera(experiment, from, to, films::add))
+          .watchedBy(new Camera(experiment, from, to, firstSlot, films::add))
           .runForObserver();
       return films.get(0);
     };

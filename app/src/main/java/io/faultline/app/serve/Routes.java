@@ -112,7 +112,9 @@ record Routes(
       case "/api/validation" -> events(Recordings.validation(source(query, ""), folders, limits));
       case "/api/run" -> events(Jobs.run(choice(query, "")));
       case "/api/film" ->
-          events(Jobs.film(choice(query, ""), nanos(query, "from"), nanos(query, "to")));
+          events(
+              Jobs.film(
+                  choice(query, ""), nanos(query, "from"), nanos(query, "to"), firstSlot(query)));
       case "/api/report" -> events(Jobs.report(choice(query, "")));
       case "/api/bottlenecks" -> events(Jobs.bottlenecks(choice(query, ""), caches.get()));
       case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), nanos(query, "after")));
@@ -169,6 +171,14 @@ record Routes(
         .map(Long::valueOf)
         .orElseThrow(
             () -> new Refusal(Refusal.WRONG, key + " must be a whole number of nanoseconds"));
+  }
+
+  private static int firstSlot(Query query) {
+    String text = query.get("map.slot").orElse(String.valueOf(Census.WHOLE));
+    if (!text.matches("[0-9]{1,9}")) {
+      throw new Refusal(Refusal.WRONG, "map.slot must be a whole number with at most 9 digits");
+    }
+    return Integer.parseInt(text);
   }
 
   private HttpResponse events(Jobs.Job job) throws InterruptedException {

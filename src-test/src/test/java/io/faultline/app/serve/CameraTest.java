@@ -134,7 +134,8 @@ class CameraTest {
             Jobs.film(
                     new Choice(ExperimentReader.text("zoomed", experiment.render()), ""),
                     from.nanos(),
-                    to.nanos())
+                    to.nanos(),
+                    Census.WHOLE)
                 .run(progress -> {});
 
     List<Camera.Frame> fine = film.frames();
@@ -149,9 +150,36 @@ class CameraTest {
   @Test
   void aRangeBehindTheEndHasTheLastFrameAndAnEmptyRangeIsRefused() {
     Choice choice = new Choice(SmallPresets.of("sequential"), "");
-    Camera.Film film = (Camera.Film) Jobs.film(choice, 1L << 50, 1L << 51).run(progress -> {});
+    Camera.Film film =
+        (Camera.Film) Jobs.film(choice, 1L << 50, 1L << 51, Census.WHOLE).run(progress -> {});
     assertThat(film.frames()).hasSize(1);
-    assertThatThrownBy(() -> Jobs.film(choice, 5, 5)).hasMessageContaining("less than to");
+    assertThatThrownBy(() -> Jobs.film(choice, 5, 5, Census.WHOLE))
+        .hasMessageContaining("less than to");
+  }
+
+  @Test
+  void aMapOfSingleSlotsShowsTheRunsOfVmasThatTheWholeMapBlurs() {
+    String hocon =
+        """
+        kernel = "6.1", order = names, intersperse = 2
+        devices.d.model = hard-disk
+        swap.a { device = d, size = 32MiB }
+        processes.p {
+          vmas { a { pages = 2048, populate = true }, b { pages = 2048, populate = true } }
+          tasks.t { vma = b, pattern = sequential, accesses = 1 }
+        }
+        """;
+    Choice choice = new Choice(ExperimentReader.text("interspersed", hocon), "");
+
+    Camera.Film film = (Camera.Film) Jobs.film(choice, 0, 1, Census.WHOLE).run(progress -> {});
+    assertThat(film.vmas()).containsExactly("p.b", "p.a");
+    assertThat(film.frames().get(0).where().areas())
+        .containsExactly(new Census.AreaMap(4, "4".repeat(1024), "\\".repeat(1024)));
+
+    film = (Camera.Film) Jobs.film(choice, 0, 1, 3585).run(progress -> {});
+    String free = ".".repeat(512);
+    assertThat(film.frames().get(0).where().areas())
+        .containsExactly(new Census.AreaMap(1, "4".repeat(512) + free, "9944".repeat(128) + free));
   }
 
   @Test

@@ -147,6 +147,7 @@ class ServerTest {
     "too-long.conf&from=0&to=9, 413, at most 1000000000 accesses",
     "endless.conf&from=0, 400, to must be a whole number",
     "endless.conf&from=9&to=9, 400, less than to",
+    "endless.conf&from=0&to=9&map.slot=-1, 400, map.slot must be a whole number",
     "endless.conf&from=0&to=100000, 200, event: done"
   })
   void theFilmOfARangeHasTheSameLimitsAndEndsWithItsRange(String query, int status, String text)
