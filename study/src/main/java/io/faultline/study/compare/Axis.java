@@ -332,9 +332,22 @@ public record Axis(
     return points.stream().anyMatch(point -> point.values().containsKey(key));
   }
 
+  /** Whether its labels say more than the positions of its points. */
+  boolean hasNames() {
+    return !numeric
+        || !points.stream()
+            .map(Point::label)
+            .allMatch(at -> QUANTITY.matcher(at).matches() || at.matches("[0-9.]+"));
+  }
+
+  /** The same axis, with {@link #words} for its name. */
+  Axis inWords() {
+    return new Axis(words(), unit, logarithmic, points, numeric);
+  }
+
   MapLayout.Dimension dimension() {
     return new MapLayout.Dimension(
-        words(),
+        name,
         points.stream()
             .map(at -> new MapLayout.Value(at.label(), numeric ? at.x() : null, at.values()))
             .toList());

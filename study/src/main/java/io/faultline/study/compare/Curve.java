@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param x what it is drawn over
  * @param xUnit unit of that, empty for none
  * @param xLogarithmic whether that axis is logarithmic; omitted if it is not
+ * @param xIndexed whether its points stand at their indexes, for lack of numbers; omitted if not
  * @param metric what was read from each run
  * @param unit what that counts
  * @param average what the averages are
@@ -40,6 +41,7 @@ public record Curve(
     String x,
     String xUnit,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean xLogarithmic,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean xIndexed,
     String metric,
     Unit unit,
     String average,
@@ -197,6 +199,7 @@ public record Curve(
         plan.axis().name(),
         plan.axis().unit(),
         plan.axis().logarithmic(),
+        !plan.axis().numeric(),
         plan.metric(),
         unit,
         unit.average(),

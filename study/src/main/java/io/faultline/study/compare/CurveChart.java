@@ -81,7 +81,7 @@ final class CurveChart {
       }
       lines.addSeries(series);
     }
-    String across = x.words() + (x.unit().isEmpty() ? "" : " (" + x.unit() + ")");
+    String across = x.words() + (x.unit().isEmpty() || x.hasNames() ? "" : " (" + x.unit() + ")");
     JFreeChart chart =
         ChartFactory.createXYLineChart(
             curve.title(),
@@ -99,11 +99,13 @@ final class CurveChart {
     plot.setDomainGridlinePaint(Color.LIGHT_GRAY);
     plot.setOutlineVisible(false);
     kills.forEach(plot::addAnnotation);
-    if (curve.xLogarithmic()) {
-      double[] points =
-          curve.lines().get(0).points().stream().mapToDouble(Curve.Point::x).toArray();
+    if (curve.xLogarithmic() || x.hasNames()) {
+      PointTicks ticks = new PointTicks(x);
       ValueAxis themed = plot.getDomainAxis();
-      PointsLogAxis axis = new PointsLogAxis(across, points);
+      ValueAxis axis =
+          curve.xLogarithmic()
+              ? new PointsLogAxis(across, ticks)
+              : new PointTicks.Linear(across, ticks);
       axis.setLabelFont(themed.getLabelFont());
       axis.setLabelPaint(themed.getLabelPaint());
       axis.setTickLabelFont(themed.getTickLabelFont());

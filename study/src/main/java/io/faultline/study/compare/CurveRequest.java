@@ -102,9 +102,14 @@ public record CurveRequest(
     CurvePlan.Rows rows = written.map(CurvePlan::map).orElse(null);
     // The marks of a file belong to its axes.
     if (y != null) {
-      rows = new CurvePlan.Rows(Axis.parse(Y, y), rows == null ? List.of() : rows.panels(), null);
+      rows =
+          new CurvePlan.Rows(
+              Axis.parse(Y, y).inWords(), rows == null ? List.of() : rows.panels(), null);
     } else if (rows != null && typedX != null) {
       rows = new CurvePlan.Rows(rows.y(), rows.panels(), null);
+    }
+    if (rows != null && typedX != null) {
+      axis = axis.inWords(); // The ends of two keys may be alike.
     }
     String over = axis.words() + (rows == null ? "" : " and " + rows.y().words());
     String title = written.map(CurvePlan::title).orElse(title(program, what) + " by " + over);

@@ -327,6 +327,11 @@ final class CurveTables {
   }
 
   private String place(double x) {
+    if (curve.xIndexed()) {
+      List<Curve.Point> points = curve.lines().get(0).points();
+      int before = (int) Math.max(0, Math.min(points.size() - 2, Math.floor(x)));
+      return points.get(before).label() + "/" + points.get(before + 1).label();
+    }
     return String.format(Locale.ROOT, "%.3g", x)
         + (curve.xUnit().isEmpty() ? "" : " " + curve.xUnit());
   }

@@ -12,6 +12,7 @@ import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,20 +56,24 @@ public final class MapText {
 
   private String render(Terminal terminal) {
     int width = terminal.equals(Terminal.UNBOUNDED) ? PAGE_WIDTH : terminal.width();
-    MapGrid full = new MapGrid(map, cell -> List.of(ratio(cell), interval(cell)), width);
-    List<String> tall = full.lines();
     List<String> brief = new MapGrid(map, cell -> List.of(ratio(cell)), width).lines();
-    boolean hasRoom =
-        terminal.equals(Terminal.UNBOUNDED)
-            || (!full.splitsPanels()
-                && (tall.size() <= SCREEN_LINES || brief.size() > SCREEN_LINES));
-    boolean intervals = hasRoom && map.cells().anyMatch(cell -> !interval(cell).isEmpty());
+    boolean scrolls = terminal.equals(Terminal.UNBOUNDED) || brief.size() > SCREEN_LINES;
+    Optional<List<String>> tall =
+        Stream.of(2, 1)
+            .filter(any -> map.cells().anyMatch(cell -> !interval(cell, 1).isEmpty()))
+            .map(
+                decimals ->
+                    new MapGrid(map, cell -> List.of(ratio(cell), interval(cell, decimals)), width))
+            .filter(grid -> !grid.splitsPanels())
+            .map(MapGrid::lines)
+            .filter(lines -> scrolls || lines.size() <= SCREEN_LINES)
+            .findFirst();
     return new Block.Sentences(map.answer()).in(terminal)
         + "\n"
         + new Block.Sentences(List.of(map.title())).in(terminal)
-        + String.join("\n", intervals ? tall : brief)
+        + String.join("\n", tall.orElse(brief))
         + "\n\n"
-        + new Block.Sentences(legend(intervals)).in(terminal)
+        + new Block.Sentences(legend(tall.isPresent())).in(terminal)
         + new Block.Sentences(notes()).in(terminal);
   }
 
@@ -132,7 +137,7 @@ public final class MapText {
                     "No ratio in %s: %s."
                         .formatted(Figures.count(note.getValue(), "cell"), note.getKey())));
     if (counts.size() > MOST_NOTES) {
-      notes.add("The CSV and JSON output have the reasons for the other cells.");
+      notes.add("The CSV output has the reasons for the other cells.");
     }
     return notes;
   }
@@ -178,19 +183,19 @@ public final class MapText {
     return first > 0 ? "n/0" : second > 0 ? "0/n" : "0/0";
   }
 
-  private static String interval(Cell cell) {
+  private static String interval(Cell cell, int decimals) {
     return cell.low() == null && cell.high() == null
         ? ""
-        : end(cell.low(), "0") + "-" + end(cell.high(), "inf");
+        : end(cell.low(), "0", decimals) + "-" + end(cell.high(), "inf", decimals);
   }
 
-  private static String end(@Nullable Double ratio, String unbounded) {
+  private static String end(@Nullable Double ratio, String unbounded, int decimals) {
     if (ratio == null) {
       return unbounded;
     }
     return ratio < 0.995
-        ? Figures.decimal(ratio, 2).substring(1)
-        : Figures.decimal(ratio, ratio < 9.95 ? 1 : 0);
+        ? Figures.decimal(ratio, 2).substring(2 - decimals)
+        : Figures.decimal(ratio, ratio < 9.95 ? decimals : decimals - 1);
   }
 
   private String sign(LossCause cause) {
