@@ -99,7 +99,12 @@ final class MapLegend {
           });
     }
     if (map.cells().anyMatch(cell -> cell.verdict() == Verdict.ALIKE)) {
-      key("alike within the model's error", (x, y) -> canvas.frame(x - 8, y - 6, 16, 12));
+      key(
+          "no triangle: alike within the model's error",
+          (x, y) -> {
+            canvas.rect(x - 8, y - 6, 16, 12, DivergingScale.fill(0));
+            canvas.frame(x - 8, y - 6, 16, 12);
+          });
     }
     List<Grade.Level> levels = words.levels();
     if (levels.size() > 1) {

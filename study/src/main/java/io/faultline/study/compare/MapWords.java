@@ -50,7 +50,7 @@ final class MapWords {
     if (cell.note() != null) {
       return "note " + (notes.indexOf(cell.note()) + 1);
     } else if (low == null && high == null) {
-      return Figures.count(cell.seeds(), "seed");
+      return cell.seeds() == 1 ? "1 seed" : "no interval";
     }
     return (low == null ? "0" : number(low)) + "–" + (high == null ? "∞" : number(high));
   }

@@ -155,6 +155,7 @@ final class PanelFigure {
     Panel panel = map.panels().get(index);
     panel.cells().forEach(cell -> cell(canvas, index, cell));
     canvas.open("pointer-events", "none");
+    canvas.line(gridLines(), WHITE, 0.75);
     canvas.frame(0, 0, width(), height());
     regions(canvas, panel);
     StringBuilder boundary = new StringBuilder();
@@ -173,6 +174,13 @@ final class PanelFigure {
           -PADDING - 2, top(y) + (cellHeight - name.size() * TICK.leading()) / 2, name, TICK, END);
     }
     canvas.close();
+  }
+
+  private String gridLines() {
+    StringBuilder lines = new StringBuilder();
+    IntStream.range(0, columns).forEach(x -> lines.append(path(new Edge(x, 0, x, rows))));
+    IntStream.range(0, rows).forEach(y -> lines.append(path(new Edge(0, y, columns, y))));
+    return lines.toString();
   }
 
   private String path(Edge edge) {
