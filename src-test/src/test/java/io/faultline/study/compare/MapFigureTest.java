@@ -177,7 +177,7 @@ class MapFigureTest {
     assertThat(texts(ofClass(svg, "legend").get(0)))
         .contains(
             "side0 loses",
-            "the other side loses",
+            "side1 or side2 loses",
             "undecided",
             "firm",
             "not validated",

@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.compare.RatioMap.Cell;
+import io.faultline.study.compare.RatioMap.Edge;
 import io.faultline.study.compare.RatioMap.Panel;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +34,26 @@ record CauseRegion(LossCause cause, int row, int firstColumn, int columns) {
       }
     }
     return regions;
+  }
+
+  /** Where the cause changes on the same side of the boundary. */
+  static List<Edge> borders(Panel panel) {
+    List<Edge> borders = new ArrayList<>();
+    for (Cell cell : panel.cells()) {
+      int x = cell.x();
+      int y = cell.y();
+      if (x > 0 && differInCause(cell, panel.cell(x - 1, y))) {
+        borders.add(new Edge(x, y, x, y + 1));
+      }
+      if (y > 0 && differInCause(cell, panel.cell(x, y - 1))) {
+        borders.add(new Edge(x, y, x + 1, y));
+      }
+    }
+    return borders;
+  }
+
+  private static boolean differInCause(Cell one, Cell other) {
+    return one.verdict() == other.verdict() && one.cause() != other.cause();
   }
 
   private static boolean areAlike(Cell one, Cell other) {

@@ -102,6 +102,11 @@ final class MapCanvas {
     close();
   }
 
+  void causeBorder(String path) {
+    line(path, WHITE, 2);
+    shape("path", "d", path, "fill", "none", "stroke", BLACK, "stroke-dasharray", "2 3");
+  }
+
   /** A triangle that says which side loses, because a gray copy has lost the hue. */
   void loser(int x, int y, Verdict verdict, String ink) {
     int up = verdict == Verdict.FIRST_LOSES ? 1 : -1;

@@ -90,6 +90,9 @@ final class MapLegend {
     if (map.panels().stream().anyMatch(panel -> !panel.boundary().isEmpty())) {
       key("boundary", (x, y) -> canvas.boundary("M%s %sh14".formatted(x - 7, y)));
     }
+    if (map.panels().stream().anyMatch(panel -> !CauseRegion.borders(panel).isEmpty())) {
+      key("the cause changes", (x, y) -> canvas.causeBorder("M%s %sh17".formatted(x - 8, y)));
+    }
     if (map.cells().anyMatch(cell -> cell.verdict() == Verdict.UNDECIDED)) {
       key(
           "undecided",

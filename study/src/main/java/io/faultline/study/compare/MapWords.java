@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 final class MapWords {
 
   private static final int MOST_NOTES = 12;
+  private static final int LONGEST_LIST = 30;
 
   private final RatioMap map;
   private final List<String> notes;
@@ -96,9 +97,10 @@ final class MapWords {
   }
 
   private String second() {
-    return map.panels().stream().map(Panel::second).distinct().count() == 1
-        ? map.panels().get(0).second().name()
-        : "the other side";
+    List<String> names =
+        map.panels().stream().map(panel -> panel.second().name()).distinct().toList();
+    String all = String.join(" or ", names);
+    return names.size() == 1 || all.length() <= LONGEST_LIST ? all : "the other side";
   }
 
   /** What the ratio is of. */

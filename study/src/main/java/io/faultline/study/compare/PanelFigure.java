@@ -1,6 +1,5 @@
 package io.faultline.study.compare;
 
-import static io.faultline.study.compare.MapCanvas.BLACK;
 import static io.faultline.study.compare.MapCanvas.END;
 import static io.faultline.study.compare.MapCanvas.MARK;
 import static io.faultline.study.compare.MapCanvas.MIDDLE;
@@ -18,6 +17,7 @@ import io.faultline.study.compare.RatioMap.Verdict;
 import io.faultline.study.grade.Grade;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -230,22 +230,11 @@ final class PanelFigure {
     canvas.close();
   }
 
-  /** Labels the causes, and separates those that meet on the same side of the boundary. */
   private void regions(MapCanvas canvas, Panel panel) {
-    StringBuilder borders = new StringBuilder();
-    for (Cell cell : panel.cells()) {
-      int x = cell.x();
-      int y = cell.y();
-      if (x > 0 && differInCause(cell, panel.cell(x - 1, y))) {
-        borders.append(path(new Edge(x, y, x, y + 1)));
-      }
-      if (y > 0 && differInCause(cell, panel.cell(x, y - 1))) {
-        borders.append(path(new Edge(x, y, x + 1, y)));
-      }
-    }
+    String borders =
+        CauseRegion.borders(panel).stream().map(this::path).collect(Collectors.joining());
     if (!borders.isEmpty()) {
-      canvas.line(borders.toString(), WHITE, 2);
-      canvas.shape("path", "d", borders, "stroke", BLACK, "stroke-dasharray", "2 3");
+      canvas.causeBorder(borders);
     }
     for (CauseRegion region : CauseRegion.of(panel)) {
       List<String> label = label(region);
@@ -273,10 +262,6 @@ final class PanelFigure {
       canvas.lines(x, y, label, SMALL, MIDDLE);
       canvas.close();
     }
-  }
-
-  private static boolean differInCause(Cell one, Cell other) {
-    return one.verdict() == other.verdict() && one.cause() != other.cause();
   }
 
   /** A point is in its nearest cell. The mark of a whole row or column is in the margin. */
