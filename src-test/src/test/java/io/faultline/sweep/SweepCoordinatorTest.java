@@ -9,7 +9,6 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.persistence.testkit.javadsl.PersistenceTestKit;
 import akka.persistence.testkit.javadsl.SnapshotTestKit;
-import io.faultline.config.sweep.Renumbering;
 import io.faultline.sweep.SweepStatus.Phase;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

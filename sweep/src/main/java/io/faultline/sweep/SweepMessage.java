@@ -1,7 +1,6 @@
 package io.faultline.sweep;
 
 import akka.actor.typed.ActorRef;
-import io.faultline.config.sweep.Renumbering;
 import java.util.List;
 
 /** What can be said to the coordinator of sweeps. */

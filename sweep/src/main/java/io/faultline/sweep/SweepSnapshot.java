@@ -1,6 +1,5 @@
 package io.faultline.sweep;
 
-import io.faultline.config.sweep.Renumbering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

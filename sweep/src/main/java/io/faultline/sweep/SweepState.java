@@ -1,6 +1,5 @@
 package io.faultline.sweep;
 
-import io.faultline.config.sweep.Renumbering;
 import io.faultline.sweep.SweepEvent.ColumnsFound;
 import io.faultline.sweep.SweepEvent.OldRunsDiscarded;
 import io.faultline.sweep.SweepEvent.PointDone;

@@ -18,7 +18,6 @@ import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.faultline.config.sweep.Renumbering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -328,8 +328,11 @@ public final class SweepCommand implements Callable<Integer> {
       PrintWriter err)
       throws IOException {
     SweepPlan plan = submission.choice().plan();
-    // The status also tells of a growth after which the command was killed.
-    if (fresh || submission.grown() || StatusFile.isOfOther(directory.path(), plan.id())) {
+    if (fresh) {
+      directory.markOutdated();
+    } else if (submission.grown() || StatusFile.isOfOther(directory.path(), plan.id())) {
+      // The status comes first, so that it never calls a sweep complete that report refuses.
+      directory.begin(submitted(plan, accepted.done()), note -> tell(err, note));
       directory.markOutdated();
     }
     if (!accepted.discardedName().isEmpty()) {

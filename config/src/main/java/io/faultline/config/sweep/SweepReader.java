@@ -25,7 +25,6 @@ import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.hocon.TypingSlip;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,34 +77,23 @@ public final class SweepReader {
    * stored sweep was started with. If so, the user's own files still mean the same.
    */
   public static boolean defines(String presetOrFile, SweepSpec stored) {
-    return stored.startedWith().stream()
-        .anyMatch(bundled -> defines(presetOrFile, bundled, stored));
-  }
-
-  private static boolean defines(String presetOrFile, BundledFiles bundled, SweepSpec stored) {
-    try {
-      return read(presetOrFile, bundled).sameAs(stored);
-    } catch (ConfigError e) {
-      return false; // the stored sweep was valid with these files
-    }
+    return readings(presetOrFile, stored).stream().anyMatch(stored::sameAs);
   }
 
   /**
-   * How a preset or file differs from a stored sweep. It is read with the bundled files that the
-   * stored sweep was started with, so that old and new runs have the same presets and defaults.
+   * What a preset or file means with the bundled files that a stored sweep may have been started
+   * with. It is empty if the file is not valid with them.
    */
-  public static SweepChange change(String presetOrFile, SweepSpec stored) {
-    List<SweepChange> changes = new ArrayList<>();
+  public static List<SweepSpec> readings(String presetOrFile, SweepSpec stored) {
+    List<SweepSpec> readings = new ArrayList<>();
     for (BundledFiles bundled : stored.startedWith()) {
       try {
-        changes.add(new SweepChange(stored, read(presetOrFile, bundled)));
+        readings.add(read(presetOrFile, bundled));
       } catch (ConfigError e) {
-        // It needs a later preset, so it is another sweep.
+        // The stored sweep was valid with these files, so this is another one.
       }
     }
-    return changes.stream()
-        .min(Comparator.comparing(change -> change.conflict().isPresent()))
-        .orElseGet(() -> new SweepChange(stored, read(presetOrFile)));
+    return readings;
   }
 
   static SweepSpec read(String presetOrFile, BundledFiles bundled) {

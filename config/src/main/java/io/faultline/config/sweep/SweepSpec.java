@@ -366,12 +366,12 @@ public final class SweepSpec {
   }
 
   /** The text of an experiment, by its index on the axis {@link #EXPERIMENT}, or else 0. */
-  String flat(int experiment) {
+  public String flat(int experiment) {
     return (variesExperiment() ? members.all().get(experiment).reader() : base).flat();
   }
 
   /** The seeds with which that experiment runs. */
-  List<Long> seedsOf(int experiment) {
+  public List<Long> seedsOf(int experiment) {
     if (seeds.isEmpty()) {
       return List.of(variesExperiment() ? members.all().get(experiment).seed() : asItIs().seed());
     }
@@ -380,7 +380,7 @@ public final class SweepSpec {
   }
 
   /** The orders in which that experiment runs. */
-  List<Interleaving> interleavingsOf(int experiment) {
+  public List<Interleaving> interleavingsOf(int experiment) {
     if (!interleavings.isEmpty()) {
       return interleavings;
     }

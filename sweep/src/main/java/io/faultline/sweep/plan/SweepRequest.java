@@ -1,14 +1,13 @@
 package io.faultline.sweep.plan;
 
 import io.faultline.config.ConfigError;
-import io.faultline.config.sweep.Renumbering;
-import io.faultline.config.sweep.SweepChange;
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.MetricNames;
 import io.faultline.study.output.Checksums;
 import io.faultline.study.output.Version;
 import io.faultline.sweep.ModelCounts;
+import io.faultline.sweep.Renumbering;
 import io.faultline.sweep.SweepPlan;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -137,7 +136,7 @@ public final class SweepRequest {
   public Change changed(SweepPlan plan) {
     SweepSpec today = valid();
     SweepSpec stored = SweepSpec.parse(plan.text());
-    SweepChange change = SweepReader.change(presetOrFile, stored);
+    SweepChange change = SweepChange.of(presetOrFile, stored);
     SweepClasses classes = SweepClasses.storedIn(plan.text());
     Optional<String> conflict =
         change

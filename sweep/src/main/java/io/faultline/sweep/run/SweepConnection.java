@@ -2,7 +2,6 @@ package io.faultline.sweep.run;
 
 import akka.remote.RemoteTransportException;
 import io.faultline.config.ConfigError;
-import io.faultline.config.sweep.Renumbering;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.UnwritableOutput;
@@ -11,6 +10,7 @@ import io.faultline.sweep.InputChanged;
 import io.faultline.sweep.NodeSettings;
 import io.faultline.sweep.PointRun;
 import io.faultline.sweep.PointRunner;
+import io.faultline.sweep.Renumbering;
 import io.faultline.sweep.RowsPage;
 import io.faultline.sweep.SubmitReply;
 import io.faultline.sweep.SweepJournal;

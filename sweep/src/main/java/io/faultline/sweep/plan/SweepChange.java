@@ -1,8 +1,13 @@
-package io.faultline.config.sweep;
+package io.faultline.sweep.plan;
 
 import com.typesafe.config.ConfigFactory;
-import io.faultline.config.sweep.Renumbering.Dimension;
+import io.faultline.config.sweep.SweepAxis;
+import io.faultline.config.sweep.SweepReader;
+import io.faultline.config.sweep.SweepSpec;
+import io.faultline.sweep.Renumbering;
+import io.faultline.sweep.Renumbering.Dimension;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +22,7 @@ import java.util.stream.Stream;
  * How a sweep differs from an earlier form of it. A run stays valid as long as its settings, its
  * seed, its interleaving and the recorded metrics are the same, whatever its number is.
  */
-public final class SweepChange {
+final class SweepChange {
 
   private final SweepSpec earlier;
   private final SweepSpec later;
@@ -28,7 +33,7 @@ public final class SweepChange {
   /** The index of each experiment that both have, in the later sweep by that in the earlier. */
   private final Map<Integer, Integer> shared = new HashMap<>();
 
-  public SweepChange(SweepSpec earlier, SweepSpec later) {
+  private SweepChange(SweepSpec earlier, SweepSpec later) {
     this.earlier = earlier;
     this.later = later;
     compareKeys();
@@ -46,23 +51,34 @@ public final class SweepChange {
     }
   }
 
+  /**
+   * Compares a preset or file with a stored sweep. Old and new runs must have the same presets and
+   * defaults, so it is read with the stored ones.
+   */
+  static SweepChange of(String presetOrFile, SweepSpec stored) {
+    return SweepReader.readings(presetOrFile, stored).stream()
+        .map(later -> new SweepChange(stored, later))
+        .min(Comparator.comparing((SweepChange change) -> change.conflict().isPresent()))
+        .orElseGet(() -> new SweepChange(stored, SweepReader.read(presetOrFile)));
+  }
+
   /** The later form of the sweep. */
-  public SweepSpec later() {
+  SweepSpec later() {
     return later;
   }
 
   /** The first difference that leaves no run valid; empty if there is none. */
-  public Optional<String> conflict() {
+  Optional<String> conflict() {
     return conflicts.stream().findFirst();
   }
 
   /** Names the first value, seed or interleaving that the later sweep lacks. */
-  public Optional<String> removed() {
+  Optional<String> removed() {
     return removed.stream().findFirst();
   }
 
   /** It has a meaning only if there is no {@link #conflict}. */
-  public Renumbering numbers() {
+  Renumbering numbers() {
     return new Renumbering(dimensions);
   }
 

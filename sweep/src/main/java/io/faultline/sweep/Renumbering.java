@@ -1,4 +1,4 @@
-package io.faultline.config.sweep;
+package io.faultline.sweep;
 
 import java.util.BitSet;
 import java.util.List;

@@ -1,7 +1,10 @@
-package io.faultline.config.sweep;
+package io.faultline.sweep.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.sweep.SweepReader;
+import io.faultline.config.sweep.SweepSpec;
+import io.faultline.sweep.Renumbering;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +47,7 @@ class SweepChangeTest {
       throws IOException {
     SweepSpec earlier = stored(before);
 
-    SweepChange change = SweepReader.change(file(after), earlier);
+    SweepChange change = SweepChange.of(file(after), earlier);
 
     assertThat(change.conflict()).isEmpty();
     assertThat(change.removed()).isEmpty();
@@ -76,15 +79,14 @@ class SweepChangeTest {
       throws IOException {
     SweepSpec earlier = stored(before);
 
-    assertThat(SweepReader.change(file(after), earlier).conflict().orElseThrow())
-        .contains(conflict);
+    assertThat(SweepChange.of(file(after), earlier).conflict().orElseThrow()).contains(conflict);
   }
 
   @Test
   void theRunsOfARemovedValueHaveNoNumber() throws IOException {
     SweepSpec earlier = stored("axes.readahead = [cluster, vma], seeds = 2");
 
-    SweepChange change = SweepReader.change(file("axes.readahead = [vma], seeds = 3"), earlier);
+    SweepChange change = SweepChange.of(file("axes.readahead = [vma], seeds = 3"), earlier);
 
     assertThat(change.removed()).contains("readahead=cluster is no longer in the sweep");
     assertThat(IntStream.range(0, 4).map(change.numbers()::of))
@@ -101,7 +103,7 @@ class SweepChangeTest {
                     "\\\"hibernation\\\":{\\\"cpus\\\":2", "\\\"hibernation\\\":{\\\"cpus\\\":1"));
     String grown = file("experiment = righi, seeds = 2");
 
-    SweepChange change = SweepReader.change(grown, earlier);
+    SweepChange change = SweepChange.of(grown, earlier);
 
     assertThat(change.conflict()).isEmpty();
     assertThat(change.later().asItIs().sha256())
