@@ -119,7 +119,7 @@ public final class SweepStatusCommand implements Callable<Integer> {
     if (status.phase() == SweepStatus.Phase.IDLE) {
       return "No sweep has been submitted.\n";
     }
-    if (status.phase() == SweepStatus.Phase.RECOVERING) {
+    if (status.phase() == SweepStatus.Phase.RECOVERING && state.equals(RUNNING)) {
       return "The coordinator is reading its journal.\n";
     }
     boolean complete = status.phase() == SweepStatus.Phase.COMPLETE;

@@ -535,4 +535,15 @@ class SweepCommandTest {
     assertThat(faults).hasSize(120);
     assertThat(faults.stream().distinct()).containsExactly("3:16", "1:64", "0:128");
   }
+
+  @Test
+  void aSweepThatWasKilledAfterItsFirstStatusIsShownAsStopped() throws IOException {
+    Files.writeString(
+        directory.resolve("status.json"),
+        """
+        {"phase": "RECOVERING", "sweep": "id", "name": "s", "points": 30, "done": 24}
+        """);
+
+    assertThat(typed("sweep-status", directory.toString()).out()).contains("stopped", "24 of 30");
+  }
 }
