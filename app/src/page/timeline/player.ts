@@ -15,7 +15,7 @@ export interface Reel {
 
   /**
    * Shows the next message, and returns for how many milliseconds it should stay; undefined at the end.
-   * If the visitor has moved the cursor, it goes on from there in the given run.
+   * If the visitor has moved the cursor, it continues from there in the given run.
    */
   advance(run: Run | undefined, pause: () => void): number | undefined;
 
