@@ -21,7 +21,7 @@ public enum LossCause {
   /** The loser's misses must exceed the winner's by this share, or they explain little. */
   private static final double MORE_MISSES = 0.05;
 
-  /** The events behind a cause must number this share of the loser's additional misses. */
+  /** The events behind a cause must number this share of the misses that it explains. */
   private static final double LEAST_SHARE = 1.0 / 3;
 
   private static final Pattern OF_TASK = Pattern.compile("tasks\\.[^.]+\\.[^.]+\\.");
@@ -77,16 +77,17 @@ public enum LossCause {
       return Optional.empty();
     }
     double least = LEAST_SHARE * misses;
-    double jumps = more.applyAsDouble(CauseMetrics.SLOT_JUMPS);
-    double hidden = more.applyAsDouble(CauseMetrics.HIDDEN_ADJACENT_MISSES);
-    double spent = more.applyAsDouble(CauseMetrics.HITS_SPENT_BY_OTHERS);
-    if (jumps >= least && jumps >= hidden) {
+    double fromSharing = Math.max(0, more.applyAsDouble(CauseMetrics.MISSES_FROM_SHARING));
+    // The layout is to blame if a state of its own would leave the loser most of these misses.
+    double left = misses - fromSharing;
+    if (left > fromSharing && more.applyAsDouble(CauseMetrics.SLOT_JUMPS) >= LEAST_SHARE * left) {
       return Optional.of(SCATTERED_PAGES);
     }
+    double hidden = more.applyAsDouble(CauseMetrics.HIDDEN_ADJACENT_MISSES);
+    double spent = more.applyAsDouble(CauseMetrics.HITS_SPENT_BY_OTHERS);
     // One early loss of hits can last forever, which only the replay shows.
     double interferences = Math.max(hidden, spent);
-    if (interferences >= least
-        || (interferences > 0 && more.applyAsDouble(CauseMetrics.MISSES_FROM_SHARING) >= least)) {
+    if (interferences >= least || (interferences > 0 && fromSharing >= least)) {
       return Optional.of(hidden > spent ? OVERWRITTEN_POSITION : SPENT_HITS);
     }
     // Threads that share a state always exchange hits, so the replay must confirm the gain.
