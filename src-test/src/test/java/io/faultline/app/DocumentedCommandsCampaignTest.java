@@ -12,6 +12,7 @@ import io.faultline.app.DocumentedPage.Step;
 import io.faultline.protocol.Parameters;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -87,11 +88,30 @@ class DocumentedCommandsCampaignTest {
   void theGuideShowsWhatTheHuntPrinted() throws IOException {
     assertThat(System.getProperty(PRINTED)).as("run .ci/validate hunt").isNotNull();
     String printed = Files.readString(Path.of(System.getProperty(PRINTED)));
-    String guide = "docs/compare-and-sweep.md";
+    isShown("docs/compare-and-sweep.md", "hunt", printed);
+  }
+
+  @Tag("breakdown")
+  @Test
+  void theFindingShowsTheMapBreakdown() throws IOException {
+    Path out = directory.resolve("breakdown");
+    Path picture = CHECKOUT.resolve("docs/breakdown.svg");
+    Typed map = Typed.typed("curve", "breakdown", "--out", out.toString());
+    assertThat(map.exitCode()).isZero();
+    String drawn = Files.readString(out.resolve("curve.svg"));
+    if (UPDATE) {
+      Files.writeString(picture, drawn);
+    }
+
+    assertThat(picture).usingCharset(StandardCharsets.UTF_8).hasContent(drawn);
+    isShown("docs/findings/readahead-trap/README.md", "breakdown", map.out());
+  }
+
+  private static void isShown(String guide, String campaign, String printed) throws IOException {
     DocumentedPage page = DocumentedPage.of(guide, Files.readString(CHECKOUT.resolve(guide)));
     Shown shown =
         page.steps().stream()
-            .filter(step -> step.commands().get(0).fence().equals("campaign=hunt"))
+            .filter(step -> step.commands().get(0).fence().equals("campaign=" + campaign))
             .findFirst()
             .flatMap(Step::shown)
             .orElseThrow();

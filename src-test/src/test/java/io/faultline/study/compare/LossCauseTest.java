@@ -81,6 +81,14 @@ class LossCauseTest {
   }
 
   @Test
+  void aTrappedScanIsScatteredOnlyIfItsRunsAreShorterThanAWindow() {
+    assertThat(cause(SLOWEST, TRAPPED + "intersperse = 4\n", GLOBAL, VMA))
+        .contains(LossCause.SCATTERED_PAGES);
+    assertThat(cause(SLOWEST, TRAPPED + "intersperse = 64\n", GLOBAL, VMA))
+        .contains(LossCause.OVERWRITTEN_POSITION);
+  }
+
+  @Test
   void scansInStepBorrowEachOthersHits() {
     assertThat(cause(SLOWEST, IN_STEP, OWN, GLOBAL)).contains(LossCause.BORROWED_HITS);
   }

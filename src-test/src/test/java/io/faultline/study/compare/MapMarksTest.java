@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.config.ConfigError;
 import io.faultline.study.capture.CapturedScan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,5 +68,22 @@ class MapMarksTest {
         .hasMessage("test: marks cannot measure threads; use random-threads or run-length");
     assertThatThrownBy(() -> programs(BREAKDOWN + "curve.y = null"))
         .hasMessageContaining("only a map has marks");
+  }
+
+  @Test
+  void theFindingHasTheMeasuredValues() throws IOException {
+    String page = Files.readString(Path.of("../docs/findings/readahead-trap/README.md"));
+    List<MapMarks.Program> programs = programs(BREAKDOWN);
+
+    assertThat(programs).filteredOn(program -> program.mark() != null).hasSize(7);
+    for (MapMarks.Program program : programs) {
+      CapturedScan scan = program.scan();
+      if (scan != null) {
+        assertThat(page)
+            .containsPattern(
+                "\\| `%s` \\|[^|]+\\| %s \\| %s \\|"
+                    .formatted(program.name(), scan.randomThreads(), scan.runLength()));
+      }
+    }
   }
 }

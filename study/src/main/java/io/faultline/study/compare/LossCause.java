@@ -78,16 +78,19 @@ public enum LossCause {
     }
     double least = LEAST_SHARE * misses;
     double fromSharing = Math.max(0, more.applyAsDouble(CauseMetrics.MISSES_FROM_SHARING));
-    // The layout is to blame if a state of its own would leave the loser most of these misses.
-    double left = misses - fromSharing;
-    if (left > fromSharing && more.applyAsDouble(CauseMetrics.SLOT_JUMPS) >= LEAST_SHARE * left) {
-      return Optional.of(SCATTERED_PAGES);
-    }
     double hidden = more.applyAsDouble(CauseMetrics.HIDDEN_ADJACENT_MISSES);
     double spent = more.applyAsDouble(CauseMetrics.HITS_SPENT_BY_OTHERS);
+    double jumps = more.applyAsDouble(CauseMetrics.SLOT_JUMPS);
     // One early loss of hits can last forever, which only the replay shows.
-    double interferences = Math.max(hidden, spent);
-    if (interferences >= least || (interferences > 0 && fromSharing >= least)) {
+    double events = Math.max(hidden, spent);
+    boolean interfered = events >= least || (events > 0 && fromSharing >= least);
+    double leftAlone = misses - fromSharing;
+    boolean scattered = leftAlone >= least && jumps >= LEAST_SHARE * leftAlone;
+    // If both apply, the layout comes first where its runs are shorter than the winner's windows.
+    if (scattered && (!interfered || jumps > won.applyAsDouble(CauseMetrics.MISSES))) {
+      return Optional.of(SCATTERED_PAGES);
+    }
+    if (interfered) {
       return Optional.of(hidden > spent ? OVERWRITTEN_POSITION : SPENT_HITS);
     }
     // Threads that share a state always exchange hits, so the replay must confirm the gain.
