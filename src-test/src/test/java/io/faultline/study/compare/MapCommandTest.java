@@ -51,7 +51,7 @@ class MapCommandTest {
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.out().lines().findFirst().orElseThrow())
         .startsWith("on loses nowhere; off loses by ")
-        .contains("with vm.page-cluster 3");
+        .contains("with vm.page-cluster = 3");
     assertThat(out.resolve("curve.txt")).hasContent(typed.out());
     assertThat(out.resolve("curve.csv"))
         .content()

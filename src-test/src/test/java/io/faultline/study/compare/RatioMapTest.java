@@ -141,14 +141,14 @@ class RatioMapTest {
       textBlock =
           """
           .../.aa/.aa | one loses by up to 2.0 times with 2 or more threads and think of at least 2us; two loses nowhere.
-          aa./aa./bbb | one loses by up to 2.0 times with at most 2 threads and think of at most 2us; two loses by up to 20 % with think 4us.
+          aa./aa./bbb | one loses by up to 2.0 times with at most 2 threads and think of at most 2us; two loses by up to 20 % with think = 4us.
           aa/aa | one loses by up to 2.0 times everywhere; two loses nowhere.
           a.a/a.a | one loses by up to 2.0 times with 1 or 4 threads; two loses nowhere.
           .aaa. | one loses by up to 2.0 times with 2 to 8 threads; two loses nowhere.
-          B./.. | one loses nowhere; two loses by 3.0 times with threads 1 and think 1us.
-          ..a/..a/aaa | one loses by up to 2.0 times with 4 threads, and with think 4us; two loses nowhere.
-          b../.B./..b | one loses nowhere; two loses by up to 3.0 times in 3 of 9 cells, worst with 2 threads and think 2us.
-          a..a/.aa./.aa. | one loses by up to 2.0 times with 2 or 4 threads and think of at least 2us, and with 1 or 8 threads and think 1us; two loses nowhere.
+          B./.. | one loses nowhere; two loses by 3.0 times with threads = 1 and think = 1us.
+          ..a/..a/aaa | one loses by up to 2.0 times with 4 threads, and with think = 4us; two loses nowhere.
+          b../.B./..b | one loses nowhere; two loses by up to 3.0 times in 3 of 9 cells, worst with 2 threads and think = 2us.
+          a..a/.aa./.aa. | one loses by up to 2.0 times with 2 or 4 threads and think of at least 2us, and with 1 or 8 threads and think = 1us; two loses nowhere.
           a.../..aa/.aaa | one loses by up to 2.0 times in 6 of 12 cells, including all with 4 or more threads and think of at least 2us; two loses nowhere.
           .bk | one loses nowhere; two loses with 2 or more threads.
           .?- | Neither one nor two loses anywhere. 1 of 3 cells is undecided. 1 of 3 cells has no value.
@@ -171,7 +171,7 @@ class RatioMapTest {
     assertThat(map.panels().get(2).title()).isEqualTo("one / three, drive fast");
     assertThat(map.answer())
         .containsExactly(
-            "Against two, one loses by 2.0 times with 2 threads and drive fast; two loses nowhere.",
+            "Against two, one loses by 2.0 times with 2 threads and drive = fast; two loses nowhere.",
             "Against three, one loses by up to 2.0 times everywhere; three loses nowhere.");
     assertThat(MapCsv.of(map, List.of()))
         .startsWith("threads,settings.ratio,drive,first,second,metric,")

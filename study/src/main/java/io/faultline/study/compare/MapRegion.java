@@ -82,7 +82,7 @@ final class MapRegion {
         .findFirst();
   }
 
-  /** Such as "with 4 threads and think 10us". */
+  /** Such as "with 4 threads and think = 10us". */
   String words(List<Integer> cell) {
     return words(only(cell));
   }
@@ -145,9 +145,11 @@ final class MapRegion {
         some = from + " to " + to;
       }
     }
-    return plural && !some.equals("1")
-        ? some + " " + dimension.name()
-        : dimension.name() + (some.startsWith("at ") ? " of " : " ") + some;
+    String name = dimension.name();
+    if (plural && !some.equals("1")) {
+      return some + " " + name;
+    }
+    return name + (!some.startsWith("at ") ? " = " : name.contains(" of ") ? " " : " of ") + some;
   }
 
   /** Whether the names are quantities in ascending order, so that "at least" has a meaning. */
