@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  faultline curve random-share --out share",
       "  faultline curve mixed --x vm.page-cluster=0..5/6 --metric pswpin",
-      "  faultline curve mixed --x vm.page-cluster=1,3,5 --y vm.swappiness=10,100 \\",
+      "  faultline curve interspersed --x vm.page-cluster=1,3,5 --y intersperse=1,8 \\",
       "      --line slots:readahead=cluster --line vma:readahead=vma",
       "  faultline curve sort.trace"
     },
