@@ -2,7 +2,11 @@ package io.faultline.validation.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.app.Typed;
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.compare.CurveResult;
+import io.faultline.study.output.CsvFile;
+import io.faultline.study.output.Figures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,9 +14,11 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The map of contention in docs/findings/readahead-trap/README.md, and the tables that follow it.
@@ -21,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class ContentionMapTest {
 
   private static final Path FINDINGS = Path.of("../docs/findings/readahead-trap/README.md");
+  private static final Path CURVE = Path.of("../docs/findings/readahead-trap/contention.conf");
   private static final Path TABLE = Path.of("../docs/findings/readahead-trap/contention.csv");
   private static final Path HELD_OUT =
       Path.of("../docs/findings/readahead-trap/contention-held-out.csv");
@@ -30,9 +37,14 @@ class ContentionMapTest {
 
   @Tag("contention-map")
   @Test
-  void theTableHasTheEmulatedFigures() throws IOException, InterruptedException {
-    check(TABLE, emulated(TrapCell.ofMap()));
-    theMapShowsTheTable();
+  void theMapIsWhatCurveDraws(@TempDir Path out) throws IOException {
+    Typed curve = Typed.typed("curve", CURVE.toString(), "--no-cache", "--out", out.toString());
+
+    assertThat(curve.exitCode()).as(curve.err()).isZero();
+    check(MAP, Files.readString(out.resolve(CurveResult.CHART)));
+    // Without its last two columns, the table does not change with each release.
+    check(
+        TABLE, Files.readString(out.resolve(CurveResult.CSV)).replaceAll("(,[^,\n]*){2}\n", "\n"));
   }
 
   /** The map and the drawn cells 1 to 40 suggested the boundary. */
@@ -46,7 +58,35 @@ class ContentionMapTest {
 
   @Test
   void theMapShowsTheTable() throws IOException {
-    check(MAP, ContentionMap.svg(points(TABLE)));
+    List<String> drawn =
+        Pattern.compile("; ratio ([0-9.]+)")
+            .matcher(Files.readString(MAP))
+            .results()
+            .map(found -> found.group(1))
+            .toList();
+
+    assertThat(drawn)
+        .hasSize(150)
+        .isEqualTo(cells().stream().map(cell -> Figures.decimal(ratio(cell), 2)).toList());
+  }
+
+  @Test
+  void withNoiseOneLookupDoublesTheTimeInOnlyOneCase() {
+    assertThat(cells())
+        .filteredOn(cell -> cell.text("lookups").equals("1") && ratio(cell) >= 2)
+        .map(cell -> cell.text("drive spread"))
+        .filteredOn(panel -> !panel.startsWith("0,"))
+        .containsExactly("1, scan thinks 20us");
+  }
+
+  private static List<CsvFile.Row> cells() {
+    List<CsvFile.Row> cells = new ArrayList<>();
+    new CsvFile(TABLE).forEach(List.of("ratio"), cells::add);
+    return cells;
+  }
+
+  private static double ratio(CsvFile.Row cell) {
+    return Double.parseDouble(cell.text("ratio"));
   }
 
   @Test
@@ -116,12 +156,12 @@ class ContentionMapTest {
   }
 
   private static String slowdown(ExperimentReader reader) throws InterruptedException {
-    return ContentionMap.factor(ScanOutcome.emulated(reader.read(), 2 * SEEDS).slowdown());
+    return ScanOutcome.factor(ScanOutcome.emulated(reader.read(), 2 * SEEDS).slowdown());
   }
 
   private static void countHeldOut(String label, Predicate<ScanOutcome> range) throws IOException {
     List<ScanOutcome> cells =
-        points(HELD_OUT).stream().map(ContentionMap.Point::outcome).filter(range).toList();
+        Files.readAllLines(HELD_OUT).stream().skip(1).map(ScanOutcome::of).filter(range).toList();
     DoubleSummaryStatistics factors =
         cells.stream().mapToDouble(ScanOutcome::slowdown).summaryStatistics();
     new MarkdownTable(FINDINGS, "### The boundary", UPDATE)
@@ -129,15 +169,8 @@ class ContentionMapTest {
             label,
             cells.size(),
             cells.stream().filter(ScanOutcome::isTrapped).count(),
-            ContentionMap.factor(factors.getMin()),
-            ContentionMap.factor(factors.getMax()));
-  }
-
-  private static List<ContentionMap.Point> points(Path table) throws IOException {
-    return Files.readAllLines(table).stream()
-        .skip(1)
-        .map(row -> new ContentionMap.Point(TrapCell.of(row), ScanOutcome.of(row)))
-        .toList();
+            ScanOutcome.factor(factors.getMin()),
+            ScanOutcome.factor(factors.getMax()));
   }
 
   private static String emulated(List<TrapCell> cells) throws InterruptedException {

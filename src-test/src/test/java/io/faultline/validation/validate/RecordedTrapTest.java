@@ -93,7 +93,7 @@ class RecordedTrapTest {
               millis(kernel.getMean()),
               millis(margin),
               Math.round(100 * error / kernel.getMean()) + " %",
-              ContentionMap.factor(kernel.getMean() / predicted.separateMillis()));
+              ScanOutcome.factor(kernel.getMean() / predicted.separateMillis()));
     }
     assertThat(agreeing).isGreaterThanOrEqualTo(10);
   }

@@ -73,6 +73,10 @@ record ScanOutcome(
     return millis / separateMillis;
   }
 
+  static String factor(double value) {
+    return String.format(Locale.ROOT, "%.1f", value);
+  }
+
   private static double shareInFaults(TaskReport task) {
     double thought = (double) task.record().accesses() * (double) task.spec().thinkNanos();
     return 1 - thought / (double) task.record().virtualNanos();

@@ -4,7 +4,6 @@ import io.faultline.config.DeviceSpec;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.pattern.SplitMix64;
 import io.faultline.device.DeviceModel;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,28 +15,12 @@ import java.util.List;
 record TrapCell(String drive, double spread, int workMicros, int lookups, int thinkMicros) {
 
   static final String COLUMNS = "drive,spread,scan_think_us,lookups,lookup_think_us";
-  static final List<Integer> LOOKUPS = List.of(1, 2, 3, 4, 7);
-  static final List<Integer> THINK_MICROS = List.of(0, 10, 50, 150, 500);
   private static final List<DeviceModel> OTHER_DRIVES =
       List.of(
           DeviceModel.NVME_PCIE4,
           DeviceModel.SATA_SSD,
           DeviceModel.VIRTIO_BLK,
           DeviceModel.CLOUD_DISK);
-
-  /** The cells of the map, panel by panel and row by row. */
-  static List<TrapCell> ofMap() {
-    List<TrapCell> cells = new ArrayList<>();
-    double[][] spreadAndWork = {{0.5, 5}, {1, 5}, {2, 5}, {0, 5}, {1, 0}, {1, 20}};
-    for (double[] panel : spreadAndWork) {
-      for (int think : THINK_MICROS) {
-        for (int lookups : LOOKUPS) {
-          cells.add(new TrapCell("nvme", panel[0], (int) panel[1], lookups, think));
-        }
-      }
-    }
-    return cells;
-  }
 
   /** A cell outside the map. Its lookups think for 1/30 to 5 times as long as a read takes. */
   static TrapCell drawn(long seed) {
