@@ -62,6 +62,11 @@ enum CauseMetrics {
     }
   }
 
+  /** Whether a pattern asks for these. One such as {@code tasks.*} does not. */
+  static boolean areNamedBy(String pattern) {
+    return pattern.contains(SECTION);
+  }
+
   /** Whether a metric is one of these, in any scope. */
   static boolean includes(String name) {
     return name.contains(SECTION)

@@ -272,6 +272,9 @@ public final class Metrics {
     Predicate<String> matches = MetricCatalog.matcher(pattern);
     // Most of these are 0 in any run, so a wildcard selects them only if it names them.
     Predicate<String> isSparse = name -> FolioMetrics.includes(name) || LockMetrics.includes(name);
+    if (!CauseMetrics.areNamedBy(pattern)) {
+      matches = matches.and(name -> !CauseMetrics.includes(name));
+    }
     return isSparse.test(pattern) ? matches : matches.and(isSparse.negate());
   }
 
