@@ -8,6 +8,14 @@ function keep(state: URLSearchParams): void {
   history.replaceState(null, "", `#${state}`);
 }
 
+/** Opens another view, so that Back returns to this one. */
+export function go(prefix: string, parameters: Parameters): void {
+  location.hash = address(prefix, parameters);
+}
+
+export const address = (prefix: string, parameters: Parameters) =>
+  `#${new URLSearchParams(Object.entries(parameters).map(([key, value]) => [prefix + key, value]))}`;
+
 /** The keys that begin with a prefix: "a." and "b." of the two runs, "t." of time. */
 export class Link {
   constructor(private readonly prefix: string) {}

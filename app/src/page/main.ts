@@ -1,5 +1,6 @@
 import { adviseView } from "./advise/advise";
 import { type Entry, get, type Term } from "./api";
+import { cellView } from "./cell";
 import { h } from "./dom";
 import { Link } from "./link";
 import { experimentsFirst, isRunnable } from "./picker";
@@ -18,9 +19,11 @@ async function begin(main: HTMLElement): Promise<void> {
   document.querySelector("nav")?.append(...links);
   const { entries, found, terms } = await get<{ entries: Entry[]; found: Entry[]; terms: Term[] }>("catalogue");
   learn(terms);
-  const saved = found.find((entry) => entry.source === state["a.source"] && !isRunnable(entry));
+  const saved = [...found, ...entries].find((entry) => entry.source === state["a.source"] && !isRunnable(entry));
   if (view === "advise") main.replaceChildren(adviseView(entries));
-  else if (saved && view === "run") main.replaceChildren(savedView(experimentsFirst(entries), saved));
+  else if (state["m.cell"] && view === "run") main.replaceChildren(cellView(experimentsFirst(entries)));
+  else if (saved && !state["a.cell"] && view === "run")
+    main.replaceChildren(savedView(experimentsFirst(entries), saved));
   else main.replaceChildren(new RunView(experimentsFirst(entries), view === "tour").element);
 }
 

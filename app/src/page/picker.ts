@@ -11,7 +11,7 @@ const HEADINGS: Record<string, string> = {
 };
 
 /** These kinds lead the menu. Other results follow, and the scenarios for advice come last. */
-const LEADING = ["experiment", "invalid", "preset", "row", "comparison", "suite", "curve", "sweep"];
+const LEADING = ["experiment", "invalid", "map", "preset", "row", "comparison", "suite", "curve", "sweep"];
 
 function rank({ kind }: Entry): number {
   return LEADING.includes(kind) ? LEADING.indexOf(kind) : LEADING.length + (kind === "question" ? 1 : 0);
@@ -22,6 +22,8 @@ export const experimentsFirst = (entries: Entry[]): Entry[] => [...entries].sort
 /** Kinds that are run. The others are saved results, which are only looked at. */
 export const isRunnable = (entry: Entry) => entry.kind in HEADINGS || entry.kind === "run";
 
+const heading = (kind: string) => HEADINGS[kind] ?? (kind === "map" ? "Maps" : `Saved ${kind}s`);
+
 /** The menu of all that the server can open. */
 export function picker(entries: Entry[], source: string, chosen: (source: string) => void): HTMLSelectElement {
   const element = h("select", { "aria-label": "Experiment or results" });
@@ -30,7 +32,7 @@ export function picker(entries: Entry[], source: string, chosen: (source: string
     const options = entries
       .filter((entry) => entry.kind === kind)
       .map((entry) => new Option(entry.source, entry.source));
-    element.append(h("optgroup", { label: HEADINGS[kind] ?? `Saved ${kind}s` }, ...options));
+    element.append(h("optgroup", { label: heading(kind) }, ...options));
   }
   element.value = source;
   element.addEventListener("change", () => chosen(element.value));

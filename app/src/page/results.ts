@@ -120,6 +120,14 @@ export class ReproducePane implements Pane {
       "section",
       { "aria-label": `Reproduce run ${name}` },
       named ? h("h3", {}, `Run ${name}`) : "",
+      parameters.cell
+        ? h(
+            "p",
+            {},
+            button("Save cell.conf", () => save("cell.conf", experiment)),
+            " The command needs this file.",
+          )
+        : "",
       h("pre", { class: "command" }, command),
       h(
         "p",

@@ -18,6 +18,9 @@ import { Timeline } from "./timeline/timeline";
 import { type Stage, Tour } from "./tour/tour";
 import { Versus } from "./versus";
 
+/** A card above the answer that says where the runs come from. */
+type Origin = { element: HTMLElement; show(runs: Runner[]): void };
+
 /** One run or two: their settings, the answer, the timeline and the details. */
 export class RunView implements Stage {
   readonly element: HTMLElement;
@@ -58,6 +61,7 @@ export class RunView implements Stage {
   constructor(
     private readonly entries: Entry[],
     toured: boolean,
+    private readonly origin?: Origin,
   ) {
     const { clock, faults } = this;
     this.timeline = new Timeline(
@@ -91,6 +95,7 @@ export class RunView implements Stage {
     this.rest.append(this.timeline.element, this.tabs.element);
     this.tour = toured ? new Tour(this) : undefined;
     if (this.tour) lead.prepend(this.tour.element);
+    if (origin) lead.prepend(origin.element);
     if (!this.a.isOpen) {
       const [a, b] = [this.a.link.all(), this.b.link.all()];
       this.edited = b.source ? this.b : this.a;
@@ -211,6 +216,7 @@ export class RunView implements Stage {
     this.bisect.show(runs);
     this.answer.show(runs, this.differences, this.versus.tested);
     this.tour?.show(runs);
+    this.origin?.show(runs);
     // The tab that a step of the tour points at must be on the first screen.
     this.tabsFirst ||= runs.some(contends);
     const upper = (this.tour ? this.tour.pane : this.tabsFirst) ? this.tabs.element : this.timeline.element;

@@ -24,7 +24,7 @@ export function savedView(entries: Entry[], { source, kind }: Entry): HTMLElemen
   return h(
     "div",
     { class: "saved-view" },
-    h("div", { class: "row" }, menu, h("span", { class: "chip" }, `Saved ${kind}`)),
+    h("div", { class: "row" }, menu, h("span", { class: "chip" }, `${kind === "map" ? "Bundled" : "Saved"} ${kind}`)),
     place,
   );
 }

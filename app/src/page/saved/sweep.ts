@@ -1,14 +1,15 @@
-/** What sweep wrote. The controls choose a combination, and each axis has a chart that goes through it. */
+/** What sweep wrote, as a map or in slices. A slice is the chart of one axis through the chosen combination. */
 
 import { get, Latest, type Unit } from "../api";
 import { bars } from "../bars";
-import { h, select, slider, table } from "../dom";
+import { button, h, select, slider, table } from "../dom";
 import { figure, sum } from "../figures";
-import type { Link } from "../link";
+import { go, type Link } from "../link";
 import { term } from "../terms";
 import { numeric } from "./axes";
 import { lineChart } from "./chart";
 import { answer, assigned, behind, counted, distinct, legend, notes, panel, spoken, tick, wide } from "./parts";
+import { sweepMap } from "./sweep-map";
 
 /** The values of the axes, then the figures. */
 type Row = (string | number | null)[];
@@ -19,6 +20,17 @@ export type Sweep = { axes: string[]; metrics: string[]; units: Unit[]; rows: Ro
 const MOST_LINES = 6;
 
 const FIRST_METRICS = ["slowest", "throughput", "pgmajfault"];
+
+function viewSwitch(sliced: boolean, link: Link): HTMLElement {
+  const to = (label: string, shown: string, pressed: boolean) =>
+    button(label, () => go("a.", { ...link.all(), shown }), { "aria-pressed": `${pressed}` });
+  const both = [to("Map", "map", !sliced), to("Slices", "slices", sliced)];
+  return h(
+    "div",
+    { class: "row whole" },
+    h("div", { class: "segmented", role: "group", "aria-label": "View" }, ...both),
+  );
+}
 
 export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link): HTMLElement[] {
   const axes = names.map((name, index) => {
@@ -62,19 +74,23 @@ export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link):
   const chosenMetric = () => linked("metric", metrics) ?? usual;
   const bestFirst = (metric: number) => (units[metric] === "RATE" ? ranked(metric).reverse() : ranked(metric));
 
-  /** A link names the axes that are not at their first value. Without any, the page starts at the best. */
+  /** A map needs two axes besides the compared one. The runs of several models are never compared. */
+  const varied = axes.filter((axis) => axis.values.length > 1);
+  const hasMap = varied.length >= 3 && !names.includes("model number");
+
+  /** Without a linked axis, slices start at the best combination. Those of a map start where it breaks down. */
   const isLinked = axes.some(({ index }) => `axis${index}` in link.all());
-  const start = isLinked ? [] : (bestFirst(metrics.indexOf(chosenMetric()))[0]?.at ?? []);
+  const start = isLinked ? [] : (bestFirst(metrics.indexOf(chosenMetric())).at(hasMap ? -1 : 0)?.at ?? []);
   const at = axes.map(({ index, values }) => linked(`axis${index}`, values) ?? `${start[index] ?? values[0]}`);
   const named = (at: Row, among = axes) =>
     assigned(Object.fromEntries(among.map(({ name, index }) => [name, `${at[index]}`])));
 
   /** Categories, such as algorithms, are usually the alternatives, and amounts are the conditions. */
-  const varied = axes.filter((axis) => axis.values.length > 1);
   const settings = varied.filter((axis) => axis.name !== "experiment");
   const choices = varied.map((axis) => axis.name);
-  const chosenAxis = () =>
-    linked("along", choices) ?? (settings.find((axis) => !axis.scale) ?? settings[0] ?? varied[0])?.name;
+  const categories = settings.filter((axis) => !axis.scale);
+  const alternatives = categories.find(({ name }) => name.startsWith("readahead")) ?? categories[0];
+  const chosenAxis = () => linked("along", choices) ?? (alternatives ?? settings[0] ?? varied[0])?.name;
   const others = h("div", {});
   const asking = new Latest((why) => say([why]));
 
@@ -153,6 +169,11 @@ export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link):
 
   const failed = (runs: Row[]) => runs.filter((row) => row.slice(axes.length).every((each) => each === null)).length;
   const tally = (runs: Row[]) => `${counted(runs.length, "run")}${failed(runs) ? `, ${failed(runs)} failed` : ""}`;
+  const basis = `${counted(combinations.size, "combination")} · ${tally(rows)}`;
+  const sliced = link.all().shown === "slices" || (isLinked && link.all().shown !== "map");
+  const views = hasMap ? [viewSwitch(sliced, link)] : [];
+  if (hasMap && !sliced)
+    return [...views, ...sweepMap(varied, metrics, { along: chosenAxis() ?? "", metric: chosenMetric() }, basis, link)];
   const charts = h("div", { class: "cards" });
   const selection = h("div", { class: "aside" });
 
@@ -185,7 +206,7 @@ export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link):
   });
   const lead = answer(
     "",
-    `${counted(combinations.size, "combination")} · ${tally(rows)}`,
+    basis,
     others,
     h(
       "div",
@@ -199,5 +220,5 @@ export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link):
   );
   draw();
   compare();
-  return [lead, charts, selection];
+  return [...views, lead, charts, selection];
 }

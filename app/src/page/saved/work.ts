@@ -5,6 +5,7 @@ import { h } from "../dom";
 import type { Link } from "../link";
 import { type Comparison, comparison } from "./comparison";
 import { type Curve, curve } from "./curve";
+import { curveMap } from "./map";
 import { showRecording } from "./recording";
 import { type Reproduction, reproduction } from "./reproduction";
 import { type Suite, suite } from "./suite";
@@ -14,6 +15,7 @@ export type Work =
   | { kind: "run"; content: Summary }
   | { kind: "sweep"; content: Sweep }
   | { kind: "curve"; content: Curve }
+  | { kind: "map"; content: string }
   | { kind: "comparison"; content: Comparison }
   | { kind: "suite"; content: Suite }
   | { kind: "reproduction"; content: Reproduction }
@@ -24,9 +26,11 @@ export function showWork(work: Work, place: HTMLElement, link: Link): Promise<vo
   if (work.kind === "recording") return showRecording(work.content, place, link);
   if (work.kind === "sweep") place.append(...sweep(work.content, link));
   else if (work.kind === "curve") place.append(...curve(work.content));
+  else if (work.kind === "map") place.append(...curveMap(link));
   else if (work.kind === "comparison") place.append(...comparison(work.content));
   else if (work.kind === "suite") place.append(...suite(work.content));
   else if (work.kind === "reproduction") place.append(...reproduction(work.content));
   const line = (work.content as WithEvidence).evidence?.line;
-  if (line) place.querySelector(".answer")?.append(h("p", { class: "hint" }, line));
+  // A map has its own.
+  if (line && !place.querySelector(".of-map")) place.querySelector(".answer")?.append(h("p", { class: "hint" }, line));
 }

@@ -2,6 +2,7 @@
 
 import "./run";
 import "./saved";
+import "./map";
 import "./fault";
 import "./answer";
 import "./comparison";

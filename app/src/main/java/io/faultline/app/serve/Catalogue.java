@@ -6,6 +6,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
 import io.faultline.config.Sizes;
+import io.faultline.study.compare.CurvePlan;
 import io.faultline.validation.record.TimedRecording;
 import java.io.File;
 import java.time.Duration;
@@ -68,6 +69,11 @@ final class Catalogue implements AutoCloseable {
       bundled.put(
           new Entry(kind, name, Presets.description(name)),
           reader.submit(() -> limits.check(Presets.read(name))));
+    }
+    for (String name : BundledMaps.names()) {
+      bundled.put(
+          new Entry(FinishedWork.MAP, name, CurvePlan.description(name)),
+          CompletableFuture.completedFuture(name));
     }
     SuiteRows.all()
         .forEach(

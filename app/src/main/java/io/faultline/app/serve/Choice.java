@@ -22,6 +22,9 @@ import java.util.function.Function;
  */
 record Choice(ExperimentReader reader, Experiment experiment, String command) {
 
+  /** A cell of a map has no file of its own, so the page offers its experiment under this name. */
+  private static final String CELL_FILE = "cell.conf";
+
   Choice(ExperimentReader reader, String command) {
     this(reader, reader.read(), command);
   }
@@ -32,13 +35,17 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
    * @throws Refusal or {@link ConfigError}, with what is wrong
    */
   static Choice of(Function<String, Optional<String>> parameters, Folders folders, Limits limits) {
-    String source = source(parameters.apply("source").orElse(""), folders);
-    Settings settings = new Settings(reader(source, folders), parameters, limits);
+    Settings settings = new Settings(reader(parameters, folders), parameters, limits);
     settings.refuseUnknownValues();
     Draft result = settings.result();
     limits.check(result.experiment());
-    List<String> words = new ArrayList<>(List.of("faultline", "run", source));
-    result.assignments().forEach(assignment -> Collections.addAll(words, "--set", assignment));
+    List<String> words = new ArrayList<>(List.of("faultline", "run"));
+    if (parameters.apply("cell").isPresent()) {
+      words.add(CELL_FILE);
+    } else {
+      words.add(source(parameters.apply("source").orElse(""), folders));
+      result.assignments().forEach(assignment -> Collections.addAll(words, "--set", assignment));
+    }
     if (!result.experiment().userClasses().isEmpty()) {
       OwnClasses.classPath().ifPresent(path -> Collections.addAll(words, "--class-path", path));
     }
@@ -48,8 +55,16 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
   /** The settings that apply to a request. A value that is not offered is ignored. */
   static List<Settings.Shown> settings(
       Function<String, Optional<String>> parameters, Folders folders, Limits limits) {
-    String source = source(parameters.apply("source").orElse(""), folders);
-    return new Settings(reader(source, folders), parameters, limits).shown();
+    return new Settings(reader(parameters, folders), parameters, limits).shown();
+  }
+
+  private static ExperimentReader reader(
+      Function<String, Optional<String>> parameters, Folders folders) {
+    String named = parameters.apply("source").orElse("");
+    return parameters
+        .apply("cell")
+        .map(cell -> MapJobs.reader(named, cell, folders))
+        .orElseGet(() -> reader(source(named, folders), folders));
   }
 
   /** The directory of a run stands for its experiment. */

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a command has left in a directory.
  *
- * @param content its JSON; of a sweep a {@link Table}; of a recording its path, for {@link
- *     Recordings}
+ * @param content its JSON; of a sweep a {@link Table}; of a recording or a map its source, for
+ *     {@link Recordings} or {@link MapJobs}
  */
 record FinishedWork(String kind, Object content) {
 
@@ -98,9 +98,14 @@ record FinishedWork(String kind, Object content) {
     }
   }
 
+  static final String MAP = "map";
+
   private static final long MOST_BYTES = 64 << 20;
 
   static FinishedWork read(String source, Folders folders) {
+    if (BundledMaps.has(source)) {
+      return new FinishedWork(MAP, source);
+    }
     Path directory = folders.path(source);
     Folders.Work work =
         folders
@@ -111,11 +116,14 @@ record FinishedWork(String kind, Object content) {
                         Refusal.UNKNOWN, Failures.oneLine(source) + " contains no saved results"));
     Path file = folders.checked(directory.resolve(work.file));
     checkSize(file);
+    if (work == Folders.Work.CURVE && CurveCells.isMap(json(file))) {
+      return new FinishedWork(MAP, source);
+    }
     return new FinishedWork(
         work.word(),
         switch (work) {
           case RUN -> json(file);
-          case SWEEP -> table(file, directory);
+          case SWEEP -> table(file);
           case CURVE -> listing(file, "lines", "name");
           case COMPARISON -> comparison(listing(file, "metrics", "name"));
           case SUITE -> suite(file);
@@ -143,7 +151,7 @@ record FinishedWork(String kind, Object content) {
     }
   }
 
-  private static ObjectNode json(Path file) {
+  static ObjectNode json(Path file) {
     try {
       if (new ObjectMapper().readTree(file.toFile()) instanceof ObjectNode content) {
         return content;
@@ -204,16 +212,20 @@ record FinishedWork(String kind, Object content) {
     return content;
   }
 
-  private static Table table(Path file, Path directory) {
-    Path status = directory.resolve(SweepDirectory.STATUS);
+  /** The results of a sweep. */
+  static SweepTable stored(Path file) {
+    Path status = file.resolveSibling(SweepDirectory.STATUS);
     // A link is not followed, because it could lead out of the folders that are served.
     boolean hasStatus = Files.isRegularFile(status, LinkOption.NOFOLLOW_LINKS);
     if (hasStatus) {
       checkSize(status);
     }
-    SweepTable table =
-        SweepTable.read(
-            file, hasStatus ? status : null, List.of(SweepTable.POINT, SweepTable.SEED));
+    return SweepTable.read(
+        file, hasStatus ? status : null, List.of(SweepTable.POINT, SweepTable.SEED));
+  }
+
+  private static Table table(Path file) {
+    SweepTable table = stored(file);
     List<String> metrics = table.metrics();
     if (metrics.isEmpty()) {
       throw new ConfigError(file + " has no rows with metrics");

@@ -131,7 +131,7 @@ final class Inquiry implements Jobs.Job {
   /** Half of the concurrent runs stay free for the other views. */
   @Override
   public int machines() {
-    return Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), limits.runs() / 2));
+    return limits.runsOfStudy();
   }
 
   @Override

@@ -27,6 +27,11 @@ record Limits(int runs, long accesses) {
   /** Ends what no other limit foresees, such as a task in the background beside one that sleeps. */
   static final Duration TIME = Duration.ofMinutes(10);
 
+  /** How many machines a question or a map may run at a time. */
+  int runsOfStudy() {
+    return Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), runs / 2));
+  }
+
   boolean allow(Experiment experiment) {
     try {
       check(experiment);

@@ -109,6 +109,12 @@ record Routes(
               FinishedWork.read(source(query, ""), folders)
                   .sweep()
                   .findings(required(query, "axis"), required(query, "metric")));
+      case "/api/map" ->
+          events(
+              new MapJobs(folders, limits, caches)
+                  .map(key -> required(query, key), query.get("columns").orElse("4")));
+      case "/api/cell" ->
+          events(new MapJobs(folders, limits, caches).cell(key -> required(query, key)));
       case "/api/validation" -> events(Recordings.validation(source(query, ""), folders, limits));
       case "/api/run" -> events(Jobs.run(choice(query, "")));
       case "/api/film" ->

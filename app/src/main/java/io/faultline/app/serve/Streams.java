@@ -8,6 +8,7 @@ import akka.stream.javadsl.Source;
 import akka.stream.javadsl.SourceQueueWithComplete;
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Json;
@@ -73,6 +74,10 @@ final class Streams {
 
   private static ByteString event(String name, Object content) {
     return ByteString.fromString("event: " + name + "\ndata: " + json(content) + "\n\n");
+  }
+
+  static JsonNode tree(Object content) {
+    return JSON.valueToTree(content);
   }
 
   static String json(Object content) {

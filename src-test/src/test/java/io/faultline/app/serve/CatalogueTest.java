@@ -33,6 +33,10 @@ class CatalogueTest {
           .extracting(Entry::source)
           .contains("mixed", "pod-with-swap", "contention/late-scan", "servers/tar-limit")
           .doesNotContain("tebibyte", "mixed-large");
+      assertThat(entries)
+          .filteredOn(entry -> entry.kind().equals("map"))
+          .extracting(Entry::source)
+          .containsExactly("breakdown");
       assertThat(ownDescriptions(entries)).containsExactly("My laptop");
       assertThat(entries)
           .filteredOn(entry -> entry.kind().equals("invalid"))

@@ -74,6 +74,11 @@ public final class MapFigure {
     return new MapFigure(map, mostInARow).draw(evidence);
   }
 
+  /** What a cell says in words, as its tooltip does. */
+  public static String sentence(RatioMap map, Panel panel, RatioMap.Cell cell) {
+    return new MapWords(map).sentence(panel, cell);
+  }
+
   private int pitch() {
     return panelWidth + grid.right() + GAP;
   }

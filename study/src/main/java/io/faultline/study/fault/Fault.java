@@ -1,5 +1,6 @@
 package io.faultline.study.fault;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,6 +48,7 @@ public record Fault(
     LOST;
 
     /** The name in lower case. */
+    @JsonValue
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }

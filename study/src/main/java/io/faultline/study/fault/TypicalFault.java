@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -84,18 +85,19 @@ public final class TypicalFault implements MachineObserver {
   }
 
   /**
-   * The first fault of a task with the most frequent of some signs, or else its fault of median
-   * latency. The result is empty if the run has no swap fault.
+   * The first fault with the most frequent of some signs, in the slowest task that has any. Without
+   * one, it is the slowest task's fault of median latency. The result is empty without swap faults.
    *
-   * @param task if it is empty or has no swap fault, the slowest one that has any is taken, and one
-   *     in the background only as the last resort
+   * @param task the only one to look at; if it is empty, those in the foreground. If they have no
+   *     swap fault, all are looked at.
    */
   public static Optional<Found> of(Experiment experiment, String task, Set<Sign> wanted) {
     TypicalFault search = new TypicalFault(experiment);
     new SingleRun(experiment).stepByStep().watchedBy(search).runForObserver();
-    return search.preferred(task).stream()
-        .flatMap(thread -> search.showing(thread, wanted).or(() -> search.median(thread)).stream())
-        .findFirst();
+    Set<String> background = search.background();
+    return search
+        .among(name -> task.isEmpty() ? !background.contains(name) : name.equals(task), wanted)
+        .or(() -> search.among(name -> true, wanted));
   }
 
   @Override
@@ -185,23 +187,30 @@ public final class TypicalFault implements MachineObserver {
     signs.computeIfAbsent(sign, any -> new Cases(rivalry, sentence)).count++;
   }
 
-  private List<Integer> preferred(String named) {
-    Set<String> background =
-        experiment.processes().stream()
-            .flatMap(
-                process ->
-                    process.tasks().stream()
-                        .filter(TaskSpec::background)
-                        .map(task -> process.name() + "." + task.name()))
-            .collect(Collectors.toSet());
-    return IntStream.range(0, threads.size())
-        .boxed()
-        .sorted(
-            Comparator.comparing((Integer thread) -> !task(thread).equals(named))
-                .thenComparing(thread -> background.contains(task(thread)))
-                .thenComparingLong(
-                    thread -> -view().record(thread).map(TaskRecord::virtualNanos).orElse(0L)))
-        .toList();
+  private Set<String> background() {
+    return experiment.processes().stream()
+        .flatMap(
+            process ->
+                process.tasks().stream()
+                    .filter(TaskSpec::background)
+                    .map(task -> process.name() + "." + task.name()))
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<Found> among(Predicate<String> tasks, Set<Sign> wanted) {
+    List<Integer> slowestFirst =
+        IntStream.range(0, threads.size())
+            .filter(thread -> tasks.test(task(thread)))
+            .boxed()
+            .sorted(
+                Comparator.comparingLong(
+                    (Integer thread) ->
+                        -view().record(thread).map(TaskRecord::virtualNanos).orElse(0L)))
+            .toList();
+    return slowestFirst.stream()
+        .flatMap(thread -> showing(thread, wanted).stream())
+        .findFirst()
+        .or(() -> slowestFirst.stream().flatMap(thread -> median(thread).stream()).findFirst());
   }
 
   private Optional<Found> showing(int thread, Set<Sign> wanted) {

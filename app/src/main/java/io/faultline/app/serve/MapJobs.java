@@ -1,0 +1,189 @@
+package io.faultline.app.serve;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.study.compare.LossCause;
+import io.faultline.study.compare.MapFigure;
+import io.faultline.study.compare.MapLayout.Place;
+import io.faultline.study.compare.MapLayout.Value;
+import io.faultline.study.compare.RatioMap;
+import io.faultline.study.compare.RatioMap.Cell;
+import io.faultline.study.compare.RatioMap.Panel;
+import io.faultline.study.fault.TypicalFault;
+import io.faultline.study.fault.TypicalFault.Sign;
+import io.faultline.study.runs.ResultCache;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Draws a map for the page, and finds the runs and the fault that explain one of its cells. */
+record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
+
+  /**
+   * A map as the page shows it. The first sentence is the answer.
+   *
+   * @param fitted the figure for the visitor's window, while {@code svg} is that for a file
+   */
+  record Drawn(List<String> sentences, String evidence, String fitted, String svg, String csv) {}
+
+  /**
+   * A typical run of a cell.
+   *
+   * @param sentence what to see in the fault
+   * @param context the cell's figures, and what the runs are
+   * @param runs the parameters of run A, which is the first side, and of run B
+   * @param shown the run that has the fault
+   * @param fault null if that run has no swap fault
+   */
+  record Example(
+      String sentence,
+      String context,
+      List<Map<String, String>> runs,
+      String shown,
+      TypicalFault.@Nullable Found fault) {}
+
+  private static final Pattern POSITION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+  private static final Pattern OF_TASK = Pattern.compile("tasks\\.([^.]+\\.[^.]+)\\.");
+
+  Jobs.Job map(UnaryOperator<String> parameters, String inARow) {
+    if (!inARow.matches("[1-9]")) {
+      throw new Refusal(Refusal.WRONG, "columns must be a number from 1 to 9");
+    }
+    int panelsInARow = Integer.parseInt(inARow);
+    return with(
+        parameters,
+        source -> {
+          MapSource.Noted noted = source.map(parameters);
+          RatioMap map = noted.map();
+          List<String> sentences =
+              Stream.of(noted.evidence().warnings(), map.answer(), noted.notes(), map.grades())
+                  .flatMap(List::stream)
+                  .distinct()
+                  .toList();
+          Drawn drawn =
+              new Drawn(
+                  sentences,
+                  noted.evidence().line(),
+                  MapFigure.svg(map, noted.evidence(), panelsInARow),
+                  MapFigure.svg(map, noted.evidence()),
+                  noted.csv());
+          return progress -> drawn;
+        });
+  }
+
+  Jobs.Job cell(UnaryOperator<String> parameters) {
+    Matcher position = POSITION.matcher(parameters.apply("cell"));
+    if (!position.matches()) {
+      throw new Refusal(Refusal.WRONG, "cell must be PANEL.X.Y, such as 0.2.1");
+    }
+    int[] at =
+        Arrays.stream(position.group().split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+    return with(
+        parameters,
+        source -> {
+          RatioMap map = source.map(parameters).map();
+          if (at[0] >= map.panels().size()
+              || at[1] >= map.xAxis().values().size()
+              || at[2] >= map.yAxis().values().size()) {
+            throw MapSource.noSuchCell();
+          }
+          Panel panel = map.panels().get(at[0]);
+          return example(parameters.apply("source"), source, map, panel, panel.cell(at[1], at[2]));
+        });
+  }
+
+  /** Saved results are read at once, so that a mistake is refused before any job starts. */
+  private Jobs.Job with(UnaryOperator<String> parameters, Function<MapSource, Jobs.Job> job) {
+    String source = parameters.apply("source");
+    return BundledMaps.isPending(source)
+        ? BundledMaps.computing(
+            source, limits, caches.get(), () -> job.apply(MapSource.of(source, folders)))
+        : job.apply(MapSource.of(source, folders));
+  }
+
+  private Jobs.Job example(String name, MapSource source, RatioMap map, Panel panel, Cell cell) {
+    Long seed = cell.typicalSeed();
+    if (seed == null) {
+      throw new Refusal(
+          Refusal.WRONG, Objects.requireNonNullElse(cell.note(), "this cell has no runs"));
+    }
+    Value x = map.xAxis().values().get(cell.x());
+    Value y = map.yAxis().values().get(cell.y());
+    List<List<String>> sides =
+        Stream.of(panel.first(), panel.second())
+            .map(line -> source.names(new Place(line, panel.further(), x, y)))
+            .toList();
+    // Borrowed hits are the only cause that happens in the run of the winner.
+    boolean isSecond =
+        (cell.verdict() == RatioMap.Verdict.SECOND_LOSES)
+            != (cell.cause() == LossCause.BORROWED_HITS);
+    Experiment experiment = source.reader(sides.get(isSecond ? 1 : 0), seed).read();
+    limits.check(experiment);
+    Matcher task = OF_TASK.matcher(map.metric());
+    String shown = isSecond ? "B" : "A";
+    String context =
+        "%s Run A is “%s” and run B is “%s”, both with the typical seed %s."
+            .formatted(
+                MapFigure.sentence(map, panel, cell),
+                panel.first().name(),
+                panel.second().name(),
+                seed);
+    List<Map<String, String>> runs =
+        sides.stream().map(names -> Map.of("source", name, "cell", text(names, seed))).toList();
+    return progress -> {
+      Optional<TypicalFault.Found> fault =
+          TypicalFault.of(experiment, task.lookingAt() ? task.group(1) : "", signs(cell.cause()));
+      String sentence =
+          fault
+              .map(found -> "Run " + shown + ": " + found.sentence())
+              .orElse("Run " + shown + " has no swap fault to follow.");
+      return new Example(sentence, context, runs, shown, fault.orElse(null));
+    };
+  }
+
+  private static Set<Sign> signs(@Nullable LossCause cause) {
+    return cause == null
+        ? Set.of()
+        : switch (cause) {
+          case OVERWRITTEN_POSITION -> Set.of(Sign.OVERWRITTEN_POSITION);
+          case SPENT_HITS -> Set.of(Sign.SPENT_HITS);
+          case SCATTERED_PAGES -> Set.of(Sign.FOREIGN_NEIGHBORS, Sign.DISTANT_SLOT);
+          case BORROWED_HITS -> Set.of(Sign.BORROWED_HITS);
+        };
+  }
+
+  /** A run's parameter {@code cell} is a JSON list of the names of its side, and then its seed. */
+  private static String text(List<String> names, long seed) {
+    List<String> all = new ArrayList<>(names);
+    all.add(String.valueOf(seed));
+    return Streams.json(all);
+  }
+
+  /** The experiment of a run with that parameter. */
+  static ExperimentReader reader(String source, String cell, Folders folders) {
+    List<String> all = new ArrayList<>();
+    try {
+      new ObjectMapper().readTree(cell).forEach(name -> all.add(name.asText()));
+    } catch (JsonProcessingException e) {
+      throw MapSource.noSuchCell();
+    }
+    String seed = all.isEmpty() ? "" : all.remove(all.size() - 1);
+    if (!seed.matches("-?[0-9]{1,18}")) {
+      throw MapSource.noSuchCell();
+    }
+    return MapSource.of(source, folders).reader(all, Long.parseLong(seed));
+  }
+}

@@ -1,0 +1,33 @@
+package io.faultline.app.serve;
+
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+
+/** HOCON from a file of results, which is parsed without the guard on included files. */
+final class StoredText {
+  private StoredText() {}
+
+  /** Refuses a text that could include a file. JSON cannot, even if it has that word. */
+  static String checked(String text) {
+    if (text.contains("include") && !isJson(text)) {
+      throw new Refusal(
+          Refusal.FORBIDDEN, "the settings of saved results may not include other files");
+    }
+    return text;
+  }
+
+  private static boolean isJson(String text) {
+    try {
+      return ConfigFactory.parseString(
+                  "{\"it\":" + text + "}",
+                  ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON))
+              .root()
+              .size()
+          == 1;
+    } catch (ConfigException other) {
+      return false;
+    }
+  }
+}
