@@ -23,11 +23,16 @@ final class Pace {
 
   private static final long WARM_NANOS = 20_000_000_000L;
 
-  /**
-   * Until the JVM has used this much CPU time, its compilers still multiply the rate. Work that is
-   * done elsewhere never gets there, so {@link #WARM_NANOS} ends the wait.
-   */
-  private static final long COMPILING_NANOS = 6_000_000_000L;
+  /** For this much CPU time of new work, the JVM's compilers still multiply the rate. */
+  private static final long COMPILING_NANOS = 4_000_000_000L;
+
+  /** A JVM that has used less may only have prepared the work, which compiles other code. */
+  private static final long PREPARING_NANOS = 12_000_000_000L;
+
+  /** Work that is done elsewhere uses no CPU time here, so the clock or the items end the wait. */
+  private static final long ELSEWHERE_NANOS = 60_000_000_000L;
+
+  private static final int ELSEWHERE_ITEMS = 10;
 
   /** An early estimate needs a count that has grown this often. */
   private static final int LEAST_MOVES = 4;
@@ -55,6 +60,7 @@ final class Pace {
   private final long total;
   private final double before;
   private final LongSupplier cpuNanos;
+  private final long compiledAtNanos;
   private final ArrayDeque<Seen> recent = new ArrayDeque<>();
   private Seen start;
   private Seen last;
@@ -71,6 +77,7 @@ final class Pace {
    */
   Pace(String what, long total, double before, LongSupplier cpuNanos) {
     this.cpuNanos = cpuNanos;
+    this.compiledAtNanos = Math.min(cpuNanos.getAsLong(), PREPARING_NANOS) + COMPILING_NANOS;
     this.before = before;
     this.what = what;
     this.total = total;
@@ -131,10 +138,11 @@ final class Pace {
     if (workedNanos < FIRST_ESTIMATE_NANOS || last.count >= total) {
       return Optional.empty();
     }
-    if (workedNanos < WARM_NANOS && cpuNanos.getAsLong() < COMPILING_NANOS) {
+    double made = last.count - before;
+    if (cpuNanos.getAsLong() < compiledAtNanos
+        && workedNanos < (made < ELSEWHERE_ITEMS ? ELSEWHERE_NANOS : WARM_NANOS)) {
       return Optional.empty();
     }
-    double made = last.count - before;
     boolean warm =
         made >= WARM_SHARE * (total - before) || (workedNanos >= WARM_NANOS && made >= 1);
     double rate = warm ? steadyRate() : SPEED_UP * bestRate();

@@ -39,6 +39,16 @@ class PaceTest {
   }
 
   @Test
+  void aBusyHostDoesNotTurnTheFirstSlowRunsIntoHours() {
+    cpuNanos = 7 * SECOND;
+    Pace afterPreparing = new Pace("runs", 864, 0, () -> cpuNanos);
+    for (int second = 1; second <= 25; second++) {
+      cpuNanos += SECOND / 10;
+      assertThat(afterPreparing.after(second * SECOND, 0.05 * second)).doesNotContain("left");
+    }
+  }
+
+  @Test
   void aJvmThatHasHardlyRunGivesNoEstimateAtFirst() {
     cpuNanos = 2 * SECOND;
     for (int second = 1; second < 20; second++) {
