@@ -66,6 +66,21 @@ class MapCommandTest {
 
   @Tag("integration")
   @Test
+  void aPanelWithOneGradeHasItInItsTitleAndNotInEachCell() {
+    String text =
+        curve(
+                Path.of("interspersed"),
+                " --x intersperse=1,4,8 --y processes.lookup.copies=3 --seeds 5"
+                    + " --line global:readahead=cluster --line task:readahead.scope=task"
+                    + " --line vma:readahead=vma")
+            .out();
+
+    assertThat(text).contains("global / task (not validated)", "global / vma (firm)");
+    assertThat(text).doesNotContain("!");
+  }
+
+  @Tag("integration")
+  @Test
   void aFileHasPanelsAndItsAxesCanBeOverridden() throws IOException {
     Path file =
         Files.writeString(

@@ -159,6 +159,17 @@ class RatioMapTest {
   }
 
   @Test
+  void aNamedValueOutsideTheRegionDoesNotSpoilItsRange() {
+    List<Value> values = new ArrayList<>(powers("", 3, "").values());
+    values.add(0, new Value("none, but a scan", 0.0, Map.of()));
+    MapLayout layout =
+        new MapLayout(
+            new Dimension("threads", values), powers("y", 1, ""), named("one", "two"), List.of());
+
+    assertThat(map(layout, ".aaa").answer().get(0)).contains(" with 1 or more threads;");
+  }
+
+  @Test
   void eachFurtherLineHasItsPanelsAndItsSentence() {
     MapLayout layout =
         new MapLayout(

@@ -8,6 +8,7 @@ import io.faultline.study.output.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -23,14 +24,20 @@ final class MapGrid {
   private record Strip(Panel panel, Set<Edge> edges, int from, int to) {}
 
   private final RatioMap map;
-  private final Function<Cell, List<String>> texts;
+  private final Function<Panel, String> titles;
+  private final BiFunction<Panel, Cell, List<String>> texts;
   private final int width;
   private final int labelWidth;
   private final int cellWidth;
 
   /** A grid in which each cell has the same number of lines. */
-  MapGrid(RatioMap map, Function<Cell, List<String>> texts, int width) {
+  MapGrid(
+      RatioMap map,
+      Function<Panel, String> titles,
+      BiFunction<Panel, Cell, List<String>> texts,
+      int width) {
     this.map = map;
+    this.titles = titles;
     this.texts = texts;
     this.width = width;
     labelWidth = 1 + longest(map.yAxis().values().stream().map(this::name));
@@ -38,7 +45,11 @@ final class MapGrid {
         longest(
             Stream.concat(
                 map.xAxis().values().stream().map(this::name),
-                map.cells().flatMap(cell -> texts.apply(cell).stream())));
+                map.panels().stream()
+                    .flatMap(
+                        panel ->
+                            panel.cells().stream()
+                                .flatMap(cell -> texts.apply(panel, cell).stream()))));
   }
 
   boolean splitsPanels() {
@@ -75,11 +86,11 @@ final class MapGrid {
   private List<String> band(List<Strip> strips, int stripWidth) {
     int room = strips.size() == 1 ? width - labelWidth - 2 : stripWidth;
     List<String> lines = new ArrayList<>();
-    lines.addAll(captions(strips, strip -> strip.panel().title(), room));
+    lines.addAll(captions(strips, strip -> titles.apply(strip.panel()), room));
     lines.add(" " + shortened(map.yAxis().name(), width - 1));
     for (int y = map.yAxis().values().size() - 1; y >= 0; y--) {
       int row = y;
-      for (int i = 0; i < texts.apply(strips.get(0).panel().cell(0, y)).size(); i++) {
+      for (int i = 0; i < text(strips.get(0), 0, y).size(); i++) {
         int part = i;
         String label = i == 0 ? name(map.yAxis().values().get(y)) : "";
         lines.add(line(label, strips, strip -> cells(strip, row, part), stripWidth));
@@ -123,9 +134,11 @@ final class MapGrid {
 
   private String cells(Strip strip, int y, int part) {
     return joined(
-        strip,
-        x -> centered(texts.apply(strip.panel().cell(x, y)).get(part)),
-        x -> hasLeft(strip, x, y) ? "|" : " ");
+        strip, x -> centered(text(strip, x, y).get(part)), x -> hasLeft(strip, x, y) ? "|" : " ");
+  }
+
+  private List<String> text(Strip strip, int x, int y) {
+    return texts.apply(strip.panel(), strip.panel().cell(x, y));
   }
 
   /** The line between a row and the one below it. */

@@ -136,7 +136,10 @@ final class MapRegion {
         PLURAL.matcher(dimension.name()).matches()
             && chosen.stream().allMatch(i -> values.get(i).name().matches("[0-9]+"));
     String some = listed(chosen.stream().map(i -> values.get(i).name()).toList(), " or ");
-    if (chosen.size() > 1 && chosen.last() - chosen.first() < chosen.size() && ascends(values)) {
+    if (chosen.size() > 1
+        && chosen.last() - chosen.first() < chosen.size()
+        && ascends(values)
+        && chosen.stream().allMatch(i -> QUANTITY.matcher(values.get(i).name()).matches())) {
       if (chosen.first() == 0) {
         some = "at most " + to;
       } else if (chosen.last() == values.size() - 1) {
@@ -152,12 +155,12 @@ final class MapRegion {
     return name + (!some.startsWith("at ") ? " = " : name.contains(" of ") ? " " : " of ") + some;
   }
 
-  /** Whether the names are quantities in ascending order, so that "at least" has a meaning. */
+  /** Whether the values are numbers in ascending order, so that "at least" has a meaning. */
   private static boolean ascends(List<Value> values) {
     double before = Double.NEGATIVE_INFINITY;
     for (Value value : values) {
       Double number = value.number();
-      if (number == null || number <= before || !QUANTITY.matcher(value.name()).matches()) {
+      if (number == null || number <= before) {
         return false;
       }
       before = number;

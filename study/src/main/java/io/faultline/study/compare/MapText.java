@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.compare.RatioMap.Cell;
+import io.faultline.study.compare.RatioMap.Panel;
 import io.faultline.study.compare.RatioMap.Verdict;
 import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Block;
@@ -33,6 +34,11 @@ public final class MapText {
   /** Those that occur, the best first. */
   private final List<Grade.Level> levels;
 
+  /**
+   * Those of the panels with several, whose cells need a sign. Another panel's title has its own.
+   */
+  private final List<Grade.Level> mixed;
+
   /** Those that occur. A cell shows the first as "a", and so on. */
   private final List<LossCause> causes;
 
@@ -40,13 +46,30 @@ public final class MapText {
     this.map = map;
     this.causes =
         map.cells().flatMap(cell -> Stream.ofNullable(cell.cause())).distinct().sorted().toList();
-    this.levels =
-        map.cells()
-            .flatMap(cell -> Stream.ofNullable(cell.grade()))
-            .map(Grade::level)
-            .distinct()
-            .sorted()
-            .toList();
+    this.levels = levels(map.cells());
+    this.mixed =
+        levels(
+            map.panels().stream()
+                .filter(MapText::isMixed)
+                .flatMap(panel -> panel.cells().stream()));
+  }
+
+  private static List<Grade.Level> levels(Stream<Cell> cells) {
+    return cells
+        .flatMap(cell -> Stream.ofNullable(cell.grade()))
+        .map(Grade::level)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static boolean isMixed(Panel panel) {
+    return levels(panel.cells().stream()).size() > 1;
+  }
+
+  private String title(Panel panel) {
+    List<Grade.Level> own = levels(panel.cells().stream());
+    return panel.title() + (levels.size() > 1 && own.size() == 1 ? " (" + own.get(0) + ")" : "");
   }
 
   /** The text, without the lines of {@link RatioMap#grades}. */
@@ -56,14 +79,19 @@ public final class MapText {
 
   private String render(Terminal terminal) {
     int width = terminal.equals(Terminal.UNBOUNDED) ? PAGE_WIDTH : terminal.width();
-    List<String> brief = new MapGrid(map, cell -> List.of(ratio(cell)), width).lines();
+    List<String> brief =
+        new MapGrid(map, this::title, (panel, cell) -> List.of(ratio(panel, cell)), width).lines();
     boolean scrolls = terminal.equals(Terminal.UNBOUNDED) || brief.size() > SCREEN_LINES;
     Optional<List<String>> tall =
         Stream.of(2, 1)
-            .filter(any -> map.cells().anyMatch(cell -> !interval(cell, 1).isEmpty()))
+            .filter(any -> hasIntervals())
             .map(
                 decimals ->
-                    new MapGrid(map, cell -> List.of(ratio(cell), interval(cell, decimals)), width))
+                    new MapGrid(
+                        map,
+                        this::title,
+                        (panel, cell) -> List.of(ratio(panel, cell), interval(cell, decimals)),
+                        width))
             .filter(grid -> !grid.splitsPanels())
             .map(MapGrid::lines)
             .filter(lines -> scrolls || lines.size() <= SCREEN_LINES)
@@ -75,6 +103,10 @@ public final class MapText {
         + "\n\n"
         + new Block.Sentences(legend(tall.isPresent())).in(terminal)
         + new Block.Sentences(notes()).in(terminal);
+  }
+
+  private boolean hasIntervals() {
+    return map.cells().anyMatch(cell -> !interval(cell, 1).isEmpty());
   }
 
   /** The seeds of the cells, such as "10" or "5 to 40". */
@@ -94,12 +126,14 @@ public final class MapText {
         signs.add(sign(verdict) + " " + verdict);
       }
     }
-    levels.stream().skip(1).forEach(level -> signs.add(sign(level) + " " + level));
+    mixed.stream().skip(1).forEach(level -> signs.add(sign(level) + " " + level));
     if (!signs.isEmpty()) {
       keys.add("Signs: " + String.join(", ", signs) + ".");
     }
-    if (!levels.isEmpty()) {
-      keys.add((levels.size() == 1 ? "All cells are " : "The rest is ") + levels.get(0) + ".");
+    if (levels.size() == 1) {
+      keys.add("All cells are " + levels.get(0) + ".");
+    } else if (!mixed.isEmpty()) {
+      keys.add("The rest is " + mixed.get(0) + ".");
     }
     String seeds = seeds(map);
     String what =
@@ -108,7 +142,9 @@ public final class MapText {
                 map.metric(),
                 seeds,
                 seeds.equals("1") ? "seed" : "seeds",
-                intervals ? ", above its 95 % confidence interval" : "");
+                intervals
+                    ? ", above its 95 % confidence interval"
+                    : hasIntervals() ? "; the files of --out have the intervals" : "");
     return keys.isEmpty() ? List.of(what) : List.of(what, String.join(" ", keys));
   }
 
@@ -161,14 +197,14 @@ public final class MapText {
         : axis.values().get((int) Math.max(0, Math.min(last, Math.round(index)))).name();
   }
 
-  private String ratio(Cell cell) {
-    Grade grade = cell.grade();
+  private String ratio(Panel panel, Cell cell) {
+    Grade grade = isMixed(panel) ? cell.grade() : null;
     LossCause cause = cell.cause();
     String signs =
         (cause == null ? sign(cell.verdict()) : sign(cause))
-            + (grade == null || grade.level() == levels.get(0) ? "" : sign(grade.level()));
+            + (grade == null || grade.level() == mixed.get(0) ? "" : sign(grade.level()));
     // The figures of a column stay below each other, whatever their signs.
-    return " " + figure(cell) + signs + " ".repeat((levels.size() > 1 ? 2 : 1) - signs.length());
+    return " " + figure(cell) + signs + " ".repeat((mixed.isEmpty() ? 1 : 2) - signs.length());
   }
 
   private static String figure(Cell cell) {
