@@ -42,9 +42,15 @@ class MapRoutesTest {
       readahead = cluster
       machine.cpus = 5
       devices.d { model = nvme, spread = 1 }
-      swap.s { device = d, size = 16MiB }
+      swap.s { device = d, size = 32MiB }
       processes.p.vmas.stream { pages = 256, populate = true }
       processes.p.vmas.heap { pages = 3072, populate = true }
+      processes.p.vmas.a { pages = 256, populate = true }
+      processes.p.vmas.b { pages = 256, populate = true }
+      processes.p.vmas.c { pages = 256, populate = true }
+      processes.p.vmas.d { pages = 256, populate = true }
+      processes.p.vmas.e { pages = 256, populate = true }
+      processes.p.vmas.f { pages = 256, populate = true }
       processes.p.tasks.scan { vma = stream, pattern = sequential, think = 5us, start = 1ms }
       processes.p.tasks.rnd { vma = heap, pattern = random, copies = 4, background = true }
       """;
