@@ -18,29 +18,6 @@ record InterspersedCell(
     int lookups,
     int lookupThinkMicros) {
 
-  private static final String MACHINE =
-      """
-      kernel = "7.3.11"
-      intersperse = %s
-      readahead = %s
-      machine.cpus = %s
-      devices.d { model = %s, spread = 1 }
-      swap.s { device = d, size = 128MiB }
-      processes.scan.tasks.read { pattern = sequential, think = %sus, start = 1ms }
-      processes.lookup { copies = %s, tasks.read { pattern = random, think = %sus, background = true } }
-      """;
-  private static final String PRIVATE =
-      """
-      processes.scan { vmas.table { pages = %s, populate = true }, tasks.read.vma = table }
-      processes.lookup { vmas.index.pages = 3072, tasks.read.vma = index }
-      """;
-  private static final String TMPFS =
-      """
-      objects { table.pages = %s, index.pages = 12288 }
-      processes.scan.tasks.read { object = table, access = map }
-      processes.lookup.tasks.read { object = index, access = map }
-      """;
-
   /** The cell of a row that begins with its components. */
   static InterspersedCell of(String row) {
     String[] values = row.split(",", -1);
@@ -55,13 +32,36 @@ record InterspersedCell(
         Integer.parseInt(values[7]));
   }
 
-  String text() {
-    return MACHINE.formatted(
-            run, readahead, lookups + 1, drive, scanThinkMicros, lookups, lookupThinkMicros)
-        + (memory.equals("tmpfs") ? TMPFS.formatted(scanPages) : PRIVATE.formatted(scanPages));
+  ExperimentReader reader() {
+    String machine =
+        """
+            kernel = "7.3.11"
+            intersperse = %s
+            readahead = %s
+            machine.cpus = %s
+            devices.d { model = %s, spread = 1 }
+            swap.s { device = d, size = 128MiB }
+            processes.scan.tasks.read { pattern = sequential, think = %sus, start = 1ms }
+            processes.lookup { copies = %s, tasks.read { pattern = random, think = %sus, background = true } }
+            """
+            .formatted(
+                run, readahead, lookups + 1, drive, scanThinkMicros, lookups, lookupThinkMicros);
+    return ExperimentReader.text("cell", machine + regions());
   }
 
-  ExperimentReader reader() {
-    return ExperimentReader.text("cell", text());
+  private String regions() {
+    if (memory.equals("tmpfs")) {
+      return """
+      objects { table.pages = %s, index.pages = 12288 }
+      processes.scan.tasks.read { object = table, access = map }
+      processes.lookup.tasks.read { object = index, access = map }
+      """
+          .formatted(scanPages);
+    }
+    return """
+    processes.scan { vmas.table { pages = %s, populate = true }, tasks.read.vma = table }
+    processes.lookup { vmas.index.pages = 3072, tasks.read.vma = index }
+    """
+        .formatted(scanPages);
   }
 }
