@@ -12,7 +12,6 @@ import io.faultline.app.DocumentedPage.Step;
 import io.faultline.protocol.Parameters;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -91,23 +90,8 @@ class DocumentedCommandsCampaignTest {
     isShown("docs/compare-and-sweep.md", "hunt", printed);
   }
 
-  @Tag("breakdown")
-  @Test
-  void theFindingShowsTheMapBreakdown() throws IOException {
-    Path out = directory.resolve("breakdown");
-    Path picture = CHECKOUT.resolve("docs/breakdown.svg");
-    Typed map = Typed.typed("curve", "breakdown", "--out", out.toString());
-    assertThat(map.exitCode()).isZero();
-    String drawn = Files.readString(out.resolve("curve.svg"));
-    if (UPDATE) {
-      Files.writeString(picture, drawn);
-    }
-
-    assertThat(picture).usingCharset(StandardCharsets.UTF_8).hasContent(drawn);
-    isShown("docs/findings/readahead-trap/README.md", "breakdown", map.out());
-  }
-
-  private static void isShown(String guide, String campaign, String printed) throws IOException {
+  /** Checks or refreshes the output that a page shows for the command of a campaign. */
+  static void isShown(String guide, String campaign, String printed) throws IOException {
     DocumentedPage page = DocumentedPage.of(guide, Files.readString(CHECKOUT.resolve(guide)));
     Shown shown =
         page.steps().stream()
