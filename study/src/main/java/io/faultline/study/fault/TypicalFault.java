@@ -225,7 +225,9 @@ public final class TypicalFault implements MachineObserver {
     boolean isInWindow = sign == Sign.FOREIGN_NEIGHBORS || sign == Sign.DISTANT_SLOT;
     return new Found(
         task(fault.thread),
-        fault.kinds.contains(Fault.Kind.LOST) ? Fault.Kind.LOST : Fault.Kind.DECISION,
+        sign == Sign.OVERWRITTEN_POSITION && fault.kinds.contains(Fault.Kind.LOST)
+            ? Fault.Kind.LOST
+            : Fault.Kind.DECISION,
         fault.number,
         isInWindow ? stepOfWindow(cases.first) : null,
         cases.sentence.get());
