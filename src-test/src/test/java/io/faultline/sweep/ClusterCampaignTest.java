@@ -182,6 +182,13 @@ class ClusterCampaignTest {
       assertThat(second.said()).contains("the sweep has changed: keeping ");
       assertThat(nodes.begun()).isBetween(grown.points(), grown.points() + 1);
       grown.assertUndisturbedResults(out);
+
+      Program changed = nodes.submit(new SmallSweep(128, 30).file(directory), out);
+
+      assertThat(changed.exitCode()).as(changed.said()).isEqualTo(2);
+      assertThat(changed.said())
+          .contains("already has the results of a different sweep", "--fresh");
+      grown.assertUndisturbedResults(out);
     }
   }
 }

@@ -1,10 +1,15 @@
 package io.faultline.app.sweeps;
 
+import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
 import io.faultline.sweep.SubmitReply;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.plan.SweepRequest;
+import io.faultline.sweep.results.StatusFile;
+import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.run.SweepConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -24,17 +29,22 @@ record Submission(
    * Keeps the stored runs if they are valid.
    *
    * @param mayGrow false for a new directory, which must not change another user's sweep
+   * @throws ConfigError if runs or results would be lost
    */
   static Submission of(
-      SweepConnection connection, SweepRequest request, boolean mayGrow, boolean repeatOld) {
+      SweepConnection connection,
+      SweepRequest request,
+      Path out,
+      boolean mayGrow,
+      boolean repeatOld) {
     Optional<SweepPlan> stored = connection.stored(request.name());
     Optional<SweepRequest.Choice> resumed = stored.flatMap(request::resumed);
     if (resumed.isPresent() || stored.isEmpty() || !mayGrow) {
-      return submitted(connection, resumed.orElseGet(request::started), false, "");
+      return keeping(connection, resumed.orElseGet(request::started), out, "");
     }
     SweepRequest.Change change = request.changed(stored.get());
     String difference = change.difference();
-    if (change.numbers().isPresent()) {
+    if (change.numbers().isPresent() && !hasOtherResults(connection, out, stored.get())) {
       SubmitReply reply =
           connection.grow(stored.get(), change.choice().plan(), change.numbers().get(), repeatOld);
       if (reply instanceof SubmitReply.Accepted accepted) {
@@ -42,8 +52,26 @@ record Submission(
       }
       difference += (difference.isEmpty() ? "" : ", and ") + ((SubmitReply.Refused) reply).reason();
     }
-    // A cluster accepts it as a new sweep if the stored one is complete, because it keeps both.
-    return submitted(connection, request.started(), false, Failures.oneLine(difference));
+    return keeping(connection, request.started(), out, Failures.oneLine(difference));
+  }
+
+  private static Submission keeping(
+      SweepConnection connection, SweepRequest.Choice choice, Path out, String difference) {
+    if (hasOtherResults(connection, out, choice.plan())) {
+      throw new ConfigError(
+          out
+              + " already has the results of a different sweep\n"
+              + (difference.isEmpty() ? "" : difference + "; ")
+              + "choose another directory, or use --fresh to replace them");
+    }
+    return submitted(connection, choice, false, difference);
+  }
+
+  /** A local journal refuses a second sweep itself, but a cluster knows nothing of directories. */
+  private static boolean hasOtherResults(SweepConnection connection, Path out, SweepPlan plan) {
+    return connection.isRemote()
+        && Files.exists(out.resolve(SweepDirectory.CSV))
+        && StatusFile.isOfOther(out, plan.id());
   }
 
   private static Submission submitted(

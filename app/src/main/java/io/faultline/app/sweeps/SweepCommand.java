@@ -184,7 +184,7 @@ public final class SweepCommand implements Callable<Integer> {
       Submission submission =
           fresh
               ? Submission.fresh(connection, request)
-              : Submission.of(connection, request, used, repeatOld);
+              : Submission.of(connection, request, path, used, repeatOld);
       SweepRequest.Choice choice = submission.choice();
       plan = choice.plan();
       SubmitReply.Accepted accepted = submission.accepted();
