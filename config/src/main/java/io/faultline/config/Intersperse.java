@@ -19,7 +19,10 @@ final class Intersperse {
     int pages =
         (int)
             root.whole(
-                KEY, "a number of pages from 1 to " + VmaSpec.MOST_PAGES, 1, VmaSpec.MOST_PAGES);
+                KEY,
+                "a number of pages from 1 to " + VmaSpec.MOST_PAGES + ", or null to turn it off",
+                1,
+                VmaSpec.MOST_PAGES);
     if (processes.stream().anyMatch(process -> process.trace().isPresent())) {
       throw root.error(
           KEY,

@@ -13,6 +13,7 @@ import io.faultline.config.Experiment;
 import io.faultline.invariants.CheckedRun;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.study.compare.Metrics;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,28 @@ class InterspersionTest {
         .containsEntry("intersperse.byVma.a.v.typicalRun", 8.0);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "processes.b.vmas.v.pages=4096, b.v",
+    "processes.b.vmas.v.pages=4096 processes.b.tasks.t.background=true, ''",
+    "processes.b.vmas.v.pages=4096 processes.b.tasks.t.background=true processes.c.fork-of=b"
+        + " processes.c.tasks.t.vma=v processes.c.tasks.t.pattern=sequential, b.v",
+    "objects.o.pages=4096 processes.a.tasks.u.object=o processes.a.tasks.u.pattern=sequential, o",
+    "intersperse=null, ''"
+  })
+  void onlyTheMemoryOfForegroundTasksCountsAsMissed(String settings, String name) {
+    assertThat(StartText.missedRuns(run(settings)).replaceFirst(" started on swap.*", ""))
+        .isEqualTo(name);
+  }
+
+  @Test
+  void severalRunsShareOneNote() {
+    assertThat(StartText.ofMissedRuns(List.of("", ""))).isEmpty();
+    assertThat(StartText.ofMissedRuns(List.of("", "a.v was alone.", "b.v was small.")))
+        .isEqualTo(
+            "In 2 of 3 runs, intersperse did not give the stated layout. For example, a.v was alone.\n");
+  }
+
   @Test
   void withoutSwapThereIsNoLength() {
     Summary summary = Summary.of(run("swap.s.enabled=false"), 0);
@@ -144,7 +167,8 @@ class InterspersionTest {
   @CsvSource({
     "push-out=false, needs push-out = true",
     "init=none, needs init = serial or parallel",
-    "intersperse=0, a number of pages from 1"
+    "intersperse=0, a number of pages from 1",
+    "intersperse=none, or null to turn it off"
   })
   void whatCannotBeInterspersedIsRefused(String setting, String message) {
     assertThatThrownBy(() -> CheckedRun.read(TWO, setting))

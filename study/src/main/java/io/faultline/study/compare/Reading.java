@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.study.report.HeuristicUse;
+import io.faultline.study.report.StartText;
 import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.RunResult;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param ending a kill is a result only if there is no failure
  * @param limit the lock that limits the run; null if none does
  * @param leftInMemory the tasks, VMAs and objects whose pages the push-out left in memory
+ * @param missedRuns see {@link StartText#missedRuns}
  * @param heuristic null unless a selected heuristic did not choose every window
  * @param fingerprint equal for identical runs; null if it is unknown
  */
@@ -33,6 +35,7 @@ public record Reading(
     Ending ending,
     @Nullable LockLimit limit,
     List<String> leftInMemory,
+    String missedRuns,
     @Nullable HeuristicUse heuristic,
     @Nullable Long fingerprint) {
 
@@ -57,6 +60,7 @@ public record Reading(
         killed ? Ending.OUT_OF_MEMORY : failure == null ? Ending.COMPLETED : Ending.FAILED,
         limit,
         List.of(),
+        "",
         null,
         null);
   }
@@ -82,6 +86,7 @@ public record Reading(
         Ending.of(run),
         LockLimit.of(report.locks()),
         report.leftInMemory().stream().map(LeftInMemory::name).toList(),
+        StartText.missedRuns(report),
         HeuristicUse.of(report),
         Fingerprint.of(report));
   }
@@ -90,7 +95,7 @@ public record Reading(
   public static Reading failed(RunResult run, String why) {
     long seed = run.experiment().seed();
     String order = run.experiment().interleaving().toString();
-    return new Reading(seed, order, Map.of(), why, Ending.of(run), null, List.of(), null, null);
+    return new Reading(seed, order, Map.of(), why, Ending.of(run), null, List.of(), "", null, null);
   }
 
   /** A row of a sweep. Its format records a kill only in the message or in the metric. */
@@ -105,7 +110,16 @@ public record Reading(
           }
         });
     return new Reading(
-        seed, interleaving, figures, failure, ending, LockLimit.stored(figures), left, null, null);
+        seed,
+        interleaving,
+        figures,
+        failure,
+        ending,
+        LockLimit.stored(figures),
+        left,
+        "",
+        null,
+        null);
   }
 
   /** Whether a process was killed. */
@@ -115,7 +129,7 @@ public record Reading(
 
   /** The same run for a study to which it is no result. */
   public Reading failing(Ending how, String why) {
-    return new Reading(seed, interleaving, Map.of(), why, how, null, List.of(), null, null);
+    return new Reading(seed, interleaving, Map.of(), why, how, null, List.of(), "", null, null);
   }
 
   /** The value of a metric; null if the run has none. */
@@ -126,13 +140,22 @@ public record Reading(
 
   Reading with(Map<String, Double> others) {
     return new Reading(
-        seed, interleaving, others, failure, ending, limit, leftInMemory, heuristic, fingerprint);
+        seed,
+        interleaving,
+        others,
+        failure,
+        ending,
+        limit,
+        leftInMemory,
+        missedRuns,
+        heuristic,
+        fingerprint);
   }
 
   /** The same run with what {@link IdleSettings} needs to know of it. */
   public Reading marked(@Nullable HeuristicUse use, @Nullable Long hash) {
     return new Reading(
-        seed, interleaving, figures, failure, ending, limit, leftInMemory, use, hash);
+        seed, interleaving, figures, failure, ending, limit, leftInMemory, missedRuns, use, hash);
   }
 
   Reading only(Predicate<String> kept) {

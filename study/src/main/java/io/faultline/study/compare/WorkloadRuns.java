@@ -288,10 +288,11 @@ public record WorkloadRuns(String name, List<Side> sides) {
     return sides.stream().mapToLong(Side::resultsWithKill).sum();
   }
 
-  /** Says in how many runs pages did not start on swap, and whose; empty if they all did. */
+  /** Says in how many runs pages did not start on swap as stated; empty if they all did. */
   public String startNote() {
-    return StartText.ofRuns(
-        sides.stream().flatMap(side -> side.runs().stream()).map(Reading::leftInMemory).toList());
+    List<Reading> runs = sides.stream().flatMap(side -> side.runs().stream()).toList();
+    return StartText.ofRuns(runs.stream().map(Reading::leftInMemory).toList())
+        + StartText.ofMissedRuns(runs.stream().map(Reading::missedRuns).toList());
   }
 
   /** Says which of some metrics have no value in runs that completed, and why that happens. */

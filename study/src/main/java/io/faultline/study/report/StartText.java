@@ -4,9 +4,14 @@ import io.faultline.actors.machine.Interspersion;
 import io.faultline.actors.machine.Interspersion.Deviation;
 import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.LeftInMemory.Cause;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.config.ProcessSpec;
+import io.faultline.config.TaskSpec;
 import io.faultline.study.output.Figures;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Tells how the pages started on swap, and whose stayed in memory in spite of {@code push-out}. */
 public final class StartText {
@@ -66,6 +71,45 @@ public final class StartText {
       }
     }
     return String.join("\n", lines);
+  }
+
+  /**
+   * Says that a foreground task did not get the runs of pages that {@code intersperse} states, and
+   * why; empty if all did. Background tasks are left out, because their VMAs are often the largest.
+   */
+  public static String missedRuns(MachineReport report) {
+    Interspersion layout = report.placements().interspersion();
+    if (layout == null) {
+      return "";
+    }
+    Set<String> used = new HashSet<>();
+    for (ProcessSpec process : report.experiment().processes()) {
+      String owner = process.forkOf().orElse(process.name());
+      process.tasks().stream()
+          .filter(task -> !task.background())
+          .flatMap(task -> task.phases().stream())
+          .map(phase -> phase.work())
+          .map(work -> work.target() == TaskSpec.Target.VMA ? owner + "." + work.vma() : work.vma())
+          .forEach(used::add);
+    }
+    return layout.byVma().stream()
+        .filter(vma -> vma.deviation() != Deviation.NONE && used.contains(vma.name()))
+        .findFirst()
+        .map(vma -> ofLayout(new Interspersion(layout.stated(), vma.typicalRun(), List.of(vma))))
+        .orElse("");
+  }
+
+  /**
+   * One note for several runs, with a line end; empty if all had the stated layout.
+   *
+   * @param missed for each run, its {@link #missedRuns}
+   */
+  public static String ofMissedRuns(List<String> missed) {
+    List<String> some = missed.stream().filter(each -> !each.isEmpty()).toList();
+    return some.isEmpty()
+        ? ""
+        : "In %s of %s runs, intersperse did not give the stated layout. For example, %s\n"
+            .formatted(some.size(), missed.size(), some.get(0));
   }
 
   private static String lengths(List<Interspersion.OfVma> vmas) {
