@@ -10,7 +10,6 @@ import io.faultline.app.console.ScaleOption;
 import io.faultline.study.compare.CurveRequest;
 import io.faultline.study.compare.CurveResult;
 import io.faultline.study.compare.CurveStudy;
-import io.faultline.study.compare.FailedRuns;
 import io.faultline.study.compare.LongTable;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
@@ -178,8 +177,6 @@ public final class CurveCommand implements Callable<Integer> {
         tell.accept(CurveResult.CHART + " was not written because Java found no fonts");
       }
     }
-    return FailedRuns.told(result.runs().workloads().get(0), err)
-        ? CommandLine.ExitCode.SOFTWARE
-        : CommandLine.ExitCode.OK;
+    return result.toldFailures(err) ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
   }
 }

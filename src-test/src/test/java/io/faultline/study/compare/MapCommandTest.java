@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -131,6 +132,60 @@ class MapCommandTest {
 
     assertThat(typed.out()).as(typed.err()).contains("at algorithm off to ");
     assertThat(out.resolve("curve.svg")).content().contains(">off</text>", ">fixed</text>");
+  }
+
+  @Tag("integration")
+  @Test
+  void aHitRatioMayBeMissingInTheFirstCellOrInAll() throws IOException {
+    Typed typed = curve(tiny(), AXES + LINES + " --seeds 2 --metric hit-ratio");
+    Typed plain = curve(tiny(), " --x vm.page-cluster=0,3 --seeds 2 --metric hit-ratio");
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.out()).contains("No ratio in 4 cells", "no page was read ahead");
+    assertThat(plain.exitCode()).as(plain.err()).isZero();
+    String never = " --x vm.swappiness=50,60 --set vm.page-cluster=0 --seeds 2 --metric hit-ratio";
+    assertThat(curve(tiny(), never + " --out " + directory.resolve("out")).exitCode()).isZero();
+  }
+
+  @Tag("integration")
+  @Test
+  void onlyTheFirstFailedRunsGetALine() throws IOException {
+    Typed typed =
+        curve(tiny(), " --x vm.page-cluster=0,3 --y swap.a.size=64KiB,4MiB --seeds 2" + LINES);
+
+    assertThat(typed.exitCode()).isEqualTo(1);
+    assertThat(typed.err()).contains("out of memory", "5 more runs failed").hasLineCount(4);
+  }
+
+  @Tag("integration")
+  @Test
+  void otherLengthsThanThoseOfIntersperseGetOneNote() throws IOException {
+    String axes = " --x processes.p2.vmas.v.pages=16,128 --y intersperse=2,4 --seeds 2";
+
+    assertThat(curve(tiny(), axes + LINES).err())
+        .contains("In 8 of 16 runs, intersperse did not", "p1.v started on swap in typical runs")
+        .hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "[]| window: a value is missing",
+        "[{ name = \"\", value = 1 }]| must be one line of text",
+        "[{ name = \"a\\nb\", value = 1 }]| must be one line of text"
+      })
+  void aFileWithOddValuesIsRefused(String values, String cause) {
+    String text =
+        """
+        curve {
+          title = Mine, experiment = mixed, metric = slowest, seeds = 2, lines = []
+          x { name = window, keys = [vm.page-cluster], values = %s }
+        }
+        """
+            .formatted(values);
+
+    assertThatThrownBy(() -> CurvePlan.read("map.conf", text)).hasMessageContaining(cause);
   }
 
   @ParameterizedTest

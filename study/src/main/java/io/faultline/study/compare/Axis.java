@@ -169,7 +169,9 @@ public record Axis(
       String label = parts.matches() ? parts.group(parts.group(1) == null ? 2 : 1) : typed;
       if (value.isEmpty() || value.endsWith(":")) {
         throw wrong(
-            option, values, "a value is missing; expected v1,v2,... or NAME:v1,NAME:v2,...");
+            option,
+            values.isEmpty() ? name : values,
+            "a value is missing; expected v1,v2,... or NAME:v1,NAME:v2,...");
       }
       bare.add(value);
       named |= parts.matches();

@@ -195,7 +195,7 @@ public record CurvePlan(
   private static Axis points(String source, Config x) {
     String name = x.getString("name");
     if (!x.hasPath("points")) {
-      return Axis.over(source, name, x.getStringList("keys"), values(x));
+      return Axis.over(source, name, x.getStringList("keys"), values(source, x));
     }
     List<Axis.Point> points = new ArrayList<>();
     boolean numeric = true;
@@ -213,7 +213,7 @@ public record CurvePlan(
   }
 
   /** The values as they would be typed. A list may name them as that of a sweep does. */
-  private static String values(Config x) {
+  private static String values(String source, Config x) {
     if (!(x.getValue("values") instanceof ConfigList list)) {
       return x.getString("values");
     }
@@ -223,6 +223,9 @@ public record CurvePlan(
           && object.keySet().equals(Set.of("name", "value"))) {
         Config named = object.toConfig();
         String name = named.getString("name").replace('"', '\'');
+        if (name.isBlank() || name.lines().count() > 1) {
+          throw new ConfigError(source + ": the name of a value must be one line of text");
+        }
         values.add("\"" + name + "\":" + typed(named.getValue("value")));
       } else {
         values.add(typed(element));

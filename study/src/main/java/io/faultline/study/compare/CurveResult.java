@@ -5,6 +5,7 @@ import io.faultline.study.output.Block;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Json;
 import io.faultline.study.output.Terminal;
+import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ public final class CurveResult {
   public static final String TABLE = "curve.txt";
   public static final String CSV = "curve.csv";
   public static final String CHART = "curve.svg";
+
+  private static final int MOST_FAILURES_OF_MAP = 3;
 
   /** The JSON output of a curve that was scaled. */
   record Scaled(@JsonUnwrapped Object curve, ScaledCurve.ScaleError scale) {}
@@ -73,6 +76,12 @@ public final class CurveResult {
   /** One workload, with a side for each point of each line. */
   public ComparisonResult runs() {
     return runs;
+  }
+
+  /** Tells which runs failed, and whether any did. A map has the reasons in its cells. */
+  public boolean toldFailures(PrintWriter err) {
+    int most = view instanceof MapView ? MOST_FAILURES_OF_MAP : Integer.MAX_VALUE;
+    return FailedRuns.told(runs.workloads().get(0), most, err);
   }
 
   /** The divisor of the size at which the points were emulated. */

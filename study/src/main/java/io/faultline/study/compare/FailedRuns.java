@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.output.Figures;
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -36,12 +37,16 @@ public final class FailedRuns {
 
   /** Tells them, and whether any failed. */
   public static boolean told(WorkloadRuns measurement, PrintWriter err) {
-    boolean any = false;
+    return told(measurement, Integer.MAX_VALUE, err);
+  }
+
+  /** The same with a line each for only so many runs. */
+  static boolean told(WorkloadRuns measurement, int most, PrintWriter err) {
+    int failed = 0;
     for (int i = 0; i < measurement.sides().size(); i++) {
       WorkloadRuns.Side side = measurement.side(i);
       for (Reading run : measurement.side(i).runs()) {
-        if (run.failure() != null) {
-          any = true;
+        if (run.failure() != null && failed++ < most) {
           err.println(
               "faultline: the run "
                   + (side.settings().isEmpty() ? "" : side.settings() + " ")
@@ -54,19 +59,19 @@ public final class FailedRuns {
         }
       }
     }
+    if (failed > most) {
+      err.println("faultline: " + Figures.count(failed - most, "more run") + " failed");
+    }
     tellStart(measurement, "", err);
     if (measurement.resultsWithKill() > 0) {
       err.print("faultline: " + PressureMetrics.notice(measurement.resultsWithKill()));
     }
     err.flush();
-    return any;
+    return failed > 0;
   }
 
   private static void tellStart(WorkloadRuns runs, String name, PrintWriter err) {
-    String note = runs.startNote();
-    if (!note.isEmpty()) {
-      err.print("faultline: " + name + note);
-      err.flush();
-    }
+    runs.startNote().lines().forEach(note -> err.println("faultline: " + name + note));
+    err.flush();
   }
 }

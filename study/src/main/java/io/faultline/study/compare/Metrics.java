@@ -51,7 +51,7 @@ public final class Metrics {
   private static final String SLOWEST = "slowest";
   private static final String THROUGHPUT = "throughput";
   private static final String FAULT_LATENCY = "fault-latency";
-  private static final String HIT_RATIO = "hit-ratio";
+  static final String HIT_RATIO = "hit-ratio";
   private static final int OF_COLLAPSE = 5; // their column group
   private static final double NANOS_PER_SECOND = 1e9;
   private static final Set<String> NO_RESULTS = Set.of("seed", "wallNanos", "messages");

@@ -88,7 +88,10 @@ record ScaledCurve(
   /** Each two lines at each point, the two ends of a single line, or the cells of a map. */
   @Override
   public List<Pair> pairs(List<Side> sides) throws InterruptedException {
-    if (!sides.get(0).runs().get(0).figures().containsKey(plan.metric())) {
+    if (!plan.metric().equals(Metrics.HIT_RATIO) // It is known even if nothing was read ahead.
+        && sides.stream()
+            .flatMap(side -> side.runs().stream())
+            .noneMatch(run -> run.figures().containsKey(plan.metric()))) {
       MetricNames.check(
           List.of(plan.metric()), Stream.ofNullable(sides.get(0).experiment()), runner);
     }
