@@ -69,7 +69,11 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
           MapSource.Noted noted = source.map(parameters);
           RatioMap map = noted.map();
           List<String> sentences =
-              Stream.of(noted.evidence().warnings(), map.answer(), noted.notes(), map.grades())
+              Stream.of(
+                      noted.evidence().warnings(),
+                      List.of(String.join(" ", map.answer())),
+                      noted.notes(),
+                      map.grades())
                   .flatMap(List::stream)
                   .distinct()
                   .toList();

@@ -40,11 +40,14 @@ record Submission(
     Optional<SweepPlan> stored = connection.stored(request.name());
     Optional<SweepRequest.Choice> resumed = stored.flatMap(request::resumed);
     if (resumed.isPresent() || stored.isEmpty() || !mayGrow) {
-      return keeping(connection, resumed.orElseGet(request::started), out, "");
+      return submitted(connection, resumed.orElseGet(request::started), false, "");
     }
     SweepRequest.Change change = request.changed(stored.get());
     String difference = change.difference();
-    if (change.numbers().isPresent() && !hasOtherResults(connection, out, stored.get())) {
+    // A local journal refuses a second sweep itself, but a cluster knows nothing of directories.
+    boolean hasResults = connection.isRemote() && Files.exists(out.resolve(SweepDirectory.CSV));
+    boolean isOfOther = hasResults && StatusFile.isOfOther(out, stored.get().id());
+    if (change.numbers().isPresent() && !isOfOther) {
       SubmitReply reply =
           connection.grow(stored.get(), change.choice().plan(), change.numbers().get(), repeatOld);
       if (reply instanceof SubmitReply.Accepted accepted) {
@@ -52,26 +55,14 @@ record Submission(
       }
       difference += (difference.isEmpty() ? "" : ", and ") + ((SubmitReply.Refused) reply).reason();
     }
-    return keeping(connection, request.started(), out, Failures.oneLine(difference));
-  }
-
-  private static Submission keeping(
-      SweepConnection connection, SweepRequest.Choice choice, Path out, String difference) {
-    if (hasOtherResults(connection, out, choice.plan())) {
+    if (hasResults && !isOfOther) {
       throw new ConfigError(
           out
               + " already has the results of a different sweep\n"
-              + (difference.isEmpty() ? "" : difference + "; ")
+              + (difference.isEmpty() ? "" : Failures.oneLine(difference) + "; ")
               + "choose another directory, or use --fresh to replace them");
     }
-    return submitted(connection, choice, false, difference);
-  }
-
-  /** A local journal refuses a second sweep itself, but a cluster knows nothing of directories. */
-  private static boolean hasOtherResults(SweepConnection connection, Path out, SweepPlan plan) {
-    return connection.isRemote()
-        && Files.exists(out.resolve(SweepDirectory.CSV))
-        && StatusFile.isOfOther(out, plan.id());
+    return submitted(connection, request.started(), false, Failures.oneLine(difference));
   }
 
   private static Submission submitted(

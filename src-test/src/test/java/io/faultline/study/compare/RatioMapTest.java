@@ -146,12 +146,14 @@ class RatioMapTest {
           a.a/a.a | one loses by up to 2.0 times with 1 or 4 threads; two loses nowhere.
           .aaa. | one loses by up to 2.0 times with 2 to 8 threads; two loses nowhere.
           B./.. | one loses nowhere; two loses by 3.0 times with threads = 1 and think = 1us.
-          ..a/..a/aaa | one loses by up to 2.0 times with 4 threads, and with think = 4us; two loses nowhere.
+          ..a/..a/aaa | one loses by up to 2.0 times with 4 threads, or with think = 4us; two loses nowhere.
           b../.B./..b | one loses nowhere; two loses by up to 3.0 times in 3 of 9 cells, worst with 2 threads and think = 2us.
-          a..a/.aa./.aa. | one loses by up to 2.0 times with 2 or 4 threads and think of at least 2us, and with 1 or 8 threads and think = 1us; two loses nowhere.
+          a..a/.aa./.aa. | one loses by up to 2.0 times with 2 or 4 threads and think of at least 2us, or with 1 or 8 threads and think = 1us; two loses nowhere.
           a.../..aa/.aaa | one loses by up to 2.0 times in 6 of 12 cells, including all with 4 or more threads and think of at least 2us; two loses nowhere.
           .bk | one loses nowhere; two loses with 2 or more threads.
-          .?- | Neither one nor two loses anywhere. 1 of 3 cells is undecided. 1 of 3 cells has no value.
+          ?? | No cell is decided, so the map needs more seeds.
+          .?- | Neither one nor two loses in a decided cell. 1 of 3 cells is undecided. 1 of 3 cells has no value.
+          .. | Neither one nor two loses anywhere.
           -- | one and two cannot be compared in any cell.
           """)
   void theAnswerSaysWhereEachSideLoses(String picture, String answer) {
@@ -188,6 +190,8 @@ class RatioMapTest {
         .startsWith("threads,settings.ratio,drive,first,second,metric,")
         .contains("\n2,1,\"slow, \"\"old\"\"\",one,three,slowest,600,300,2,")
         .hasLineCount(9);
+    assertThat(MapText.render(map, new Terminal(60)).lines())
+        .noneMatch(line -> line.contains("one / two") && line.contains("one / three"));
     assertThat(layout.neighbors(2)).containsExactly(3);
   }
 

@@ -56,9 +56,17 @@ final class MapAnswer {
     if (where(Verdict.NO_VALUE).size() == cells.size()) {
       return "%s and %s cannot be compared in any cell.".formatted(first, second);
     }
+    int undecided = where(Verdict.UNDECIDED).size();
+    if (undecided + where(Verdict.NO_VALUE).size() == cells.size()) {
+      return (several ? "Against " + second + ", no" : "No")
+          + " cell is decided, so the map needs more seeds."
+          + count(Verdict.NO_VALUE, "has no value", "have no value");
+    }
     String losses =
         cells.values().stream().noneMatch(cell -> cell.verdict().isLoss())
-            ? "Neither %s nor %s %s anywhere".formatted(first, second, map.loses())
+            ? "Neither %s nor %s %s %s"
+                .formatted(
+                    first, second, map.loses(), undecided == 0 ? "anywhere" : "in a decided cell")
             : (several ? "Against " + second + ", " : "")
                 + losses(first, Verdict.FIRST_LOSES)
                 + "; "

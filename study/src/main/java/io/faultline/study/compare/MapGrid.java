@@ -68,9 +68,15 @@ final class MapGrid {
     }
     int beside = Math.max(1, (width - labelWidth + 1) / (widthOf(ofStrip) + GAP.length()));
     List<String> lines = new ArrayList<>();
-    for (int i = 0; i < strips.size(); i += beside) {
+    // As in the figure, a second side with several panels starts a new row.
+    int ofSide = strips.size() / (int) map.panels().stream().map(Panel::second).distinct().count();
+    int group = ofSide > 1 ? ofSide : strips.size();
+    int from = 0;
+    while (from < strips.size()) {
+      int to = Math.min(from + beside, (from / group + 1) * group);
       lines.add("");
-      lines.addAll(band(strips.subList(i, Math.min(strips.size(), i + beside)), widthOf(ofStrip)));
+      lines.addAll(band(strips.subList(from, to), widthOf(ofStrip)));
+      from = to;
     }
     return lines;
   }

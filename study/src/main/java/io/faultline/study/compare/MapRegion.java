@@ -69,7 +69,7 @@ final class MapRegion {
             ? Stream.of(words(largest))
             : boxes.stream()
                 .filter(box -> cells.stream().allMatch(c -> largest.contains(c) || box.contains(c)))
-                .map(box -> words(largest) + ", and " + words(box));
+                .map(box -> words(largest) + ", or " + words(box));
     return all.filter(words -> words.length() <= LONGEST).findFirst();
   }
 

@@ -111,7 +111,11 @@ public final class MapText {
 
   /** The seeds of the cells, such as "10" or "5 to 40". */
   static String seeds(RatioMap map) {
-    IntSummaryStatistics seeds = map.cells().mapToInt(Cell::seeds).summaryStatistics();
+    IntSummaryStatistics seeds =
+        map.cells().mapToInt(Cell::seeds).filter(count -> count > 0).summaryStatistics();
+    if (seeds.getCount() == 0) {
+      return "0";
+    }
     return (seeds.getMin() < seeds.getMax() ? seeds.getMin() + " to " : "") + seeds.getMax();
   }
 
@@ -143,7 +147,7 @@ public final class MapText {
                 seeds,
                 seeds.equals("1") ? "seed" : "seeds",
                 intervals
-                    ? ", above its 95 % confidence interval"
+                    ? ", and below it the 95 % confidence interval"
                     : hasIntervals() ? "; the files of --out have the intervals" : "");
     return keys.isEmpty() ? List.of(what) : List.of(what, String.join(" ", keys));
   }
