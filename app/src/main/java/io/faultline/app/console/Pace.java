@@ -26,6 +26,9 @@ final class Pace {
   /** For this much CPU time of new work, the JVM's compilers still multiply the rate. */
   private static final long COMPILING_NANOS = 4_000_000_000L;
 
+  /** The same for short items, which each also run the code that builds and reports a machine. */
+  private static final long COMPILING_ITEMS_NANOS = 14_000_000_000L;
+
   /** A JVM that has used less may only have prepared the work, which compiles other code. */
   private static final long PREPARING_NANOS = 12_000_000_000L;
 
@@ -60,7 +63,7 @@ final class Pace {
   private final long total;
   private final double before;
   private final LongSupplier cpuNanos;
-  private final long compiledAtNanos;
+  private final long preparedAtNanos;
   private final ArrayDeque<Seen> recent = new ArrayDeque<>();
   private Seen start;
   private Seen last;
@@ -77,7 +80,7 @@ final class Pace {
    */
   Pace(String what, long total, double before, LongSupplier cpuNanos) {
     this.cpuNanos = cpuNanos;
-    this.compiledAtNanos = Math.min(cpuNanos.getAsLong(), PREPARING_NANOS) + COMPILING_NANOS;
+    this.preparedAtNanos = Math.min(cpuNanos.getAsLong(), PREPARING_NANOS);
     this.before = before;
     this.what = what;
     this.total = total;
@@ -139,7 +142,8 @@ final class Pace {
       return Optional.empty();
     }
     double made = last.count - before;
-    if (cpuNanos.getAsLong() < compiledAtNanos
+    if (cpuNanos.getAsLong()
+            < preparedAtNanos + (made < 1 ? COMPILING_NANOS : COMPILING_ITEMS_NANOS)
         && workedNanos < (made < ELSEWHERE_ITEMS ? ELSEWHERE_NANOS : WARM_NANOS)) {
       return Optional.empty();
     }

@@ -49,6 +49,18 @@ class PaceTest {
   }
 
   @Test
+  void shortRunsGiveNoLowerLimitWhileTheirCodeIsCompiled() {
+    cpuNanos = 3 * SECOND;
+    Pace small = new Pace("runs", 864, 0, () -> cpuNanos);
+    for (int second = 1; second < 7; second++) {
+      cpuNanos += 2 * SECOND;
+      assertThat(small.after(second * SECOND, second * second)).doesNotContain("left");
+    }
+    cpuNanos += 2 * SECOND;
+    assertThat(small.after(7 * SECOND, 100)).contains("left");
+  }
+
+  @Test
   void aJvmThatHasHardlyRunGivesNoEstimateAtFirst() {
     cpuNanos = 2 * SECOND;
     for (int second = 1; second < 20; second++) {
