@@ -59,7 +59,7 @@ test("the map of a curve has the command's answer and files, and a cell opens at
   rmSync(join(folder, "service.conf"));
   const { map } = JSON.parse(read("work/map/curve.json"));
   await open("work/map");
-  assert.equal(await headline(), map.answer[0]);
+  assert.equal(await headline(), map.answer.join(" "));
   assert.equal(await saved("Save CSV"), read("work/map/curve.csv"));
   assert.equal(await saved("Save SVG"), read("work/map/curve.svg"));
   await cell(1, 0, 0).hover();

@@ -108,7 +108,7 @@ class Maps {
       const map = before.get(key) ?? new SwapMap((clicked) => this.enlarge(clicked));
       this.maps.set(key, map);
       map.show(slots);
-      map.element.classList.toggle("stale", stale);
+      map.element.querySelector("canvas")?.classList.toggle("stale", stale);
       return map.element;
     };
     return scenes.map((scene) => {
