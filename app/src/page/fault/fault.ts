@@ -115,6 +115,9 @@ export class FaultPane implements Pane, Reel {
   /** Where the selected message has put the cursor. */
   private placed?: number;
 
+  /** The time of that message's fault. It outlasts the batch, which each change of the settings drops. */
+  private placedBy?: number;
+
   /** Pauses the player; undefined unless it is playing the diagram. */
   private pause?: () => void;
 
@@ -223,6 +226,7 @@ export class FaultPane implements Pane, Reel {
   private playFrom(at: number): number {
     this.hadTask = true;
     this.placed = this.clock.cursor;
+    this.placedBy = undefined;
     this.wanted = { kinds: ["decision", "any"], at, step: 1 };
     this.chosen = true;
     this.fetch();
@@ -303,7 +307,6 @@ export class FaultPane implements Pane, Reel {
   /** After a change of the settings, a visitor who has chosen a fault stays at the cursor of the timeline. */
   private forget(): void {
     this.pause?.();
-    const { fault } = this;
     const cursor = this.chosen ? this.clock.cursor : undefined;
     this.stopLoading();
     this.link.replace({});
@@ -314,8 +317,8 @@ export class FaultPane implements Pane, Reel {
       this.chosen = false;
     } else {
       this.hadTask = true;
-      const inFault = fault && cursor === this.placed;
-      this.wanted = { kinds: [...new Set([this.kind, "decision", "any"])], at: inFault ? fault.nanos : cursor };
+      const at = cursor === this.placed ? (this.placedBy ?? cursor) : cursor;
+      this.wanted = { kinds: [...new Set([this.kind, "decision", "any"])], at };
     }
     this.batch = undefined;
     this.body.inert = true;
@@ -525,6 +528,7 @@ export class FaultPane implements Pane, Reel {
     if (this.pause && nanos >= clock.from && nanos < clock.to) clock.moveTo(nanos);
     else clock.reveal(nanos);
     this.placed = clock.cursor;
+    this.placedBy = this.fault?.nanos;
   }
 
   private described({ diagram }: Fault, { step, task }: Row): HTMLElement[] {
