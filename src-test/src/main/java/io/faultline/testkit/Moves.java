@@ -59,8 +59,8 @@ final class Moves {
   }
 
   /**
-   * Repeats the holds that end at one of them, in place of the later ones. What has cost time once
-   * may do so at each fault, but threads need two holds for each turn that they take.
+   * Replaces the holds after {@code last} with repetitions of those that lead up to it. A pattern
+   * that has delayed one fault may delay each, but is too long to be found hold by hold.
    */
   private List<Hold> repeating(List<Hold> holds, int last) {
     int first = Math.max(0, last - random.nextInt(LONGEST_PATTERN));

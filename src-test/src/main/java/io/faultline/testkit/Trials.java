@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Trials implements AutoCloseable {
 
-  /** In place of a number of cores: users' classes run on the search's own thread. */
+  /** Passed as the number of cores, this runs all machines on the thread of the search. */
   static final int CALLING_THREAD = 0;
 
   private static final int RUNS_PER_CORE = 8;

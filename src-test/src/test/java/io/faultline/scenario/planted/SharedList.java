@@ -6,9 +6,9 @@ import io.faultline.actors.readahead.ReadaheadState;
 import java.util.Arrays;
 
 /**
- * Keeps the list of offsets for a task that has had 12 misses in a row, until others have had more
- * than four. These few misses build their lists in the same array, so the owner goes on with a
- * wrong one, and reads pages that nobody needs.
+ * A task that has had 12 misses in a row owns the list of offsets, until other tasks have had more
+ * than four. The bug is that their misses overwrite the same array, so the owner continues with a
+ * wrong list, and reads pages that nobody needs.
  *
  * <p>One hold makes the owner, and a second lets the other task in. That task has about 12 misses
  * left, which would end the ownership. So a third hold must stop it within four.
