@@ -13,8 +13,12 @@ import org.junit.jupiter.api.Test;
 class ComparedHeadlineTest {
   /** A negative time stands for a run with a kill. */
   private static Side side(String value, double... millis) {
+    return side(Map.of("k", value), millis);
+  }
+
+  private static Side side(Map<String, String> settings, double... millis) {
     return new Side(
-        Map.of("k", value),
+        settings,
         null,
         IntStream.range(0, millis.length)
             .mapToObj(
@@ -44,6 +48,22 @@ class ComparedHeadlineTest {
             "The slowest task is 5.0 times as fast with k=c: 10.0 ms instead of 50.0 ms (not validated).",
             "The slowest task takes 20.0 % more time with k=d: 60.0 ms instead of 50.0 ms (not validated).")
         .isEqualTo(result.table(true, List.of(), "").headline());
+  }
+
+  @Test
+  void aHeadlineNamesEachSettingThatIsVaried() {
+    ComparisonResult result =
+        result(
+            0,
+            side(Map.of("k", "a", "m", "1", "fixed", "x"), 50, 50),
+            side(Map.of("k", "b", "m", "1", "fixed", "x"), 10, 10),
+            side(Map.of("k", "a", "m", "2", "fixed", "x"), 50, 50));
+
+    assertThat(ComparedHeadline.of(result, false))
+        .singleElement()
+        .asString()
+        .contains("k=b", "m=1")
+        .doesNotContain("fixed");
   }
 
   @Test

@@ -21,4 +21,10 @@ class ChangeTextTest {
     assertThat(ChangeText.briefSpeed(ratio)).isEqualTo(brief);
     assertThat(ChangeText.length(ratio)).isEqualTo(length);
   }
+
+  @ParameterizedTest
+  @CsvSource({"-0.5, 50.0 % lower", "8.5, 850.0 % higher", "1473, 1474 times as high"})
+  void aTenfoldRiseIsAFactor(double share, String level) {
+    assertThat(ChangeText.level(share)).isEqualTo(level);
+  }
 }

@@ -5,7 +5,9 @@ import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -46,8 +48,7 @@ public final class ComparedHeadline {
   private static String sentence(WorkloadRuns workload, Difference difference, boolean graded) {
     double before = difference.before().average();
     double after = difference.after().average();
-    String settings =
-        ComparedFindings.named(difference.other().settings(), difference.base().settings());
+    String settings = ComparedFindings.named(difference.other().settings(), unvaried(workload));
     boolean rate = difference.metric().equals(ElapsedTime.THROUGHPUT);
     DoubleFunction<String> printed =
         rate ? Unit.RATE.column(List.of(before, after)) : Figures::duration;
@@ -61,6 +62,13 @@ public final class ComparedHeadline {
             printed.apply(after),
             printed.apply(before),
             graded ? Grade.suffix(difference.grade()) : "");
+  }
+
+  /** The settings that all sides have. A sentence names the others, so that it fits one side. */
+  private static Map<String, String> unvaried(WorkloadRuns workload) {
+    Map<String, String> common = new HashMap<>(workload.side(0).settings());
+    workload.sides().forEach(side -> common.entrySet().retainAll(side.settings().entrySet()));
+    return common;
   }
 
   private static String subject(WorkloadRuns workload) {

@@ -60,8 +60,11 @@ public final class ChangeText {
         : rounded(100 * Math.abs(ratio - 1)) + (ratio < 1 ? " % less" : " % longer");
   }
 
-  /** For any metric, such as {@code 12.5 % lower}. */
+  /** For any metric, such as {@code 12.5 % lower} or {@code 40 times as high}. */
   public static String level(double share) {
+    if (share >= 9) {
+      return rounded(1 + share) + " times as high";
+    }
     return Figures.percent(Math.abs(share)) + (share < 0 ? " lower" : " higher");
   }
 

@@ -52,12 +52,17 @@ final class ThroughputText {
             tasks.size() == 1
                 ? first.fullName()
                 : "Together, the " + tasks.size() + " tasks " + starred(first),
-            first.calls() == null
-                ? Figures.decimal(passes, passes < 10 ? 2 : 1) + " passes"
-                : Figures.count(done, "call"),
+            first.calls() == null ? progress(passes, done) : Figures.count(done, "call"),
             Figures.duration(tasks.stream().mapToLong(Summary.Task::nanos).max().orElseThrow()),
             Figures.rate(Math.round(1000 * perSecond), 1_000_000_000_000L),
             unit);
+  }
+
+  /** A small part of one pass is easier to read as a number of accesses. */
+  private static String progress(double passes, long accesses) {
+    return passes < 0.1
+        ? accesses + (accesses == 1 ? " access" : " accesses")
+        : Figures.decimal(passes, passes < 10 ? 2 : 1) + " passes";
   }
 
   private static long operations(Summary.Task task) {
