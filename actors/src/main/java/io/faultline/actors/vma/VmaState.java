@@ -284,6 +284,12 @@ public final class VmaState implements ReadaheadObserver.States {
     return fault != null && fault.inProgress() ? fault.page() : -1;
   }
 
+  /** What a task's fault waits for, such as "a frame from memory"; null if it is in none. */
+  public @Nullable String awaitedBy(int task) {
+    FaultInProgress fault = faultOf(task);
+    return fault != null && fault.inProgress() ? fault.awaited() : null;
+  }
+
   /** Whether a task needs its page for {@code read()}. */
   public boolean isInRead(int task) {
     FaultInProgress fault = faultOf(task);
