@@ -18,9 +18,14 @@ public abstract class MachineActor<M> extends ExtensibleBehavior<M> {
   /** Handles a message. A chain of {@code instanceof} ends by throwing {@link #unhandled}. */
   protected abstract void onMessage(M message);
 
-  /** The failure for a message that this actor has no handler for. Throwing it ends the run. */
-  protected final IllegalStateException unhandled(M message) {
-    return new IllegalStateException(getClass().getSimpleName() + " has no handler for " + message);
+  /**
+   * The failure for a message that the caller has no handler for. Throwing it ends the run. The
+   * caller is an actor, or a part of one that handles a group of its messages.
+   */
+  public static IllegalStateException unhandled(Object message) {
+    Class<?> caller =
+        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
+    return new IllegalStateException(caller.getSimpleName() + " has no handler for " + message);
   }
 
   /**

@@ -4,40 +4,54 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorRef;
-import com.sun.source.tree.BlockTree;
-import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.IfTree;
-import com.sun.source.tree.MethodTree;
-import com.sun.source.tree.StatementTree;
-import com.sun.source.util.JavacTask;
-import com.sun.source.util.TreeScanner;
 import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.architecture.MessageHandlers.Actor;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.testkit.Scene;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
-import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * No actor drops a message silently. Java 17 cannot check that a chain of {@code instanceof} is
- * exhaustive, so this test reads the source of every {@link MachineActor}.
+ * exhaustive, so this test reads the source of every {@link MachineActor}, and of the parts that
+ * handle groups of its messages.
  */
 class UnhandledMessageTest {
+
+  private static final List<Actor> ACTORS = new ArrayList<>();
+
+  @BeforeAll
+  static void readTheActors() throws IOException {
+    for (String module :
+        List.of(
+            "protocol",
+            "device",
+            "actors",
+            "study",
+            "sweep",
+            "validation",
+            "admin",
+            "lab",
+            "app")) {
+      try (Stream<Path> paths = Files.walk(Path.of("..", module, "src/main/java"))) {
+        for (Path directory : paths.filter(Files::isDirectory).toList()) {
+          List<String> sources = sources(directory);
+          if (sources.stream().anyMatch(source -> source.contains("extends MachineActor"))) {
+            ACTORS.addAll(MessageHandlers.read(sources, UnhandledMessageTest::protocol));
+          }
+        }
+      }
+    }
+  }
 
   @Test
   void anUnhandledMessageFailsTheRunAndNamesTheActorAndTheMessage() {
@@ -52,31 +66,24 @@ class UnhandledMessageTest {
   }
 
   @Test
-  void everyActorEndsItsChainInAFailure() throws IOException {
-    List<String> sources = new ArrayList<>();
-    for (String module :
-        List.of(
-            "protocol",
-            "device",
-            "actors",
-            "study",
-            "sweep",
-            "validation",
-            "admin",
-            "lab",
-            "app")) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          sources.add(Files.readString(file));
-        }
-      }
+  void everyActorAndEveryPartEndsItsChainInAFailure() {
+    assertThat(ACTORS)
+        .extracting(Actor::name)
+        .contains("BlockDevice", "Cpus", "Memory", "PageCache", "SwapCache", "Vma");
+    assertThat(ACTORS).allSatisfy(actor -> assertThat(actor.open()).as(actor.name()).isEmpty());
+  }
+
+  /** If actors share a message type, as a VMA and a page cache do, a branch in one is enough. */
+  @Test
+  void everyRecordOfAProtocolHasABranch() {
+    for (Actor actor : ACTORS) {
+      List<Class<?>> missing = new ArrayList<>(MessageHandlers.records(actor.protocol()));
+      ACTORS.stream()
+          .filter(other -> other.protocol().equals(actor.protocol()))
+          .forEach(other -> missing.removeAll(other.handled()));
+
+      assertThat(missing).as("messages without a branch in " + actor.name()).isEmpty();
     }
-    sources.removeIf(source -> !source.contains("extends MachineActor"));
-
-    Map<String, Boolean> guarded = guarded(sources);
-
-    assertThat(guarded).containsKeys("BlockDevice", "Cpus", "Memory", "PageCache", "Vma");
-    assertThat(guarded).allSatisfy((actor, ends) -> assertThat(ends).as(actor).isTrue());
   }
 
   @ParameterizedTest
@@ -87,83 +94,79 @@ class UnhandledMessageTest {
         "if (m instanceof A) { a(); } else { b(); }",
         "if (m instanceof A) { throw unhandled(m); }",
         "if (m instanceof A) { a(); } else { open(m); }",
-        "open(m);"
+        "open(m);",
+        "if (m instanceof Group g) { part.openGroup(g); } else { throw unhandled(m); }",
+        "if (m instanceof Group g) { part.forward(g); } else { throw unhandled(m); }",
+        "if (m instanceof Group g) { if (g instanceof B) { b(); } } else { throw unhandled(m); }"
       })
   void aChainThatCanDropAMessageIsNoticed(String body) throws IOException {
-    String source =
+    assertThat(culprit(body).open()).isNotEmpty();
+  }
+
+  @Test
+  void aRecordOfAGroupNeedsABranchInThePart() throws IOException {
+    Actor actor =
+        culprit("if (m instanceof Group g) { part.onlyB(g); } else { throw unhandled(m); }");
+
+    assertThat(actor.open()).isEmpty();
+    assertThat(actor.handled()).containsExactly(B.class);
+  }
+
+  @Test
+  void aRecordOfAGroupMayHaveItsBranchAheadOfTheGroup() throws IOException {
+    Actor actor =
+        culprit(
+            "if (m instanceof A || m instanceof C) { a(); }"
+                + " else if (m instanceof Group g) { part.onlyB(g); }"
+                + " else { throw unhandled(m); }");
+
+    assertThat(actor.handled()).containsExactlyInAnyOrder(A.class, B.class, C.class);
+  }
+
+  private static Actor culprit(String body) throws IOException {
+    String actor =
         "class Culprit extends MachineActor<M> { void onMessage(M m) { "
             + body
             + " } void open(M m) { if (m instanceof B) { b(); } } }";
-
-    assertThat(guarded(List.of(source))).containsEntry("Culprit", false);
-  }
-
-  /** For each actor in the sources, whether its {@code onMessage} can drop no message. */
-  private static Map<String, Boolean> guarded(List<String> sources) throws IOException {
-    List<JavaFileObject> files = sources.stream().map(UnhandledMessageTest::file).toList();
-    JavacTask parser =
-        (JavacTask)
-            ToolProvider.getSystemJavaCompiler().getTask(null, null, null, null, null, files);
-    Map<String, Boolean> guarded = new TreeMap<>();
-    for (CompilationUnitTree unit : parser.parse()) {
-      new TreeScanner<@Nullable Void, @Nullable Void>() {
-        @Override
-        public @Nullable Void visitClass(ClassTree type, @Nullable Void unused) {
-          if (String.valueOf(type.getExtendsClause()).startsWith("MachineActor")) {
-            guarded.put(type.getSimpleName().toString(), isGuarded(type));
-          }
-          return super.visitClass(type, null);
+    String part =
+        """
+        class Part {
+          void openGroup(Group g) { if (g instanceof B) { b(); } }
+          void forward(Group g) { openGroup(g); }
+          void onlyB(Group g) { if (g instanceof B) { b(); } else { throw unhandled(g); } }
         }
-      }.scan(unit, null);
-    }
-    return guarded;
+        """;
+    return MessageHandlers.read(List.of(actor, part), name -> M.class).get(0);
   }
 
-  /** An actor that never tells its messages apart has only one kind, and handles it. */
-  private static boolean isGuarded(ClassTree actor) {
-    return !actor.toString().contains(" instanceof ")
-        || methods(actor)
-            .filter(method -> method.getName().contentEquals("onMessage"))
-            .anyMatch(method -> endsInFailure(actor, method));
-  }
-
-  /** Whether the last branch throws, or passes the message to a method whose last branch does. */
-  private static boolean endsInFailure(ClassTree actor, MethodTree handler) {
-    String message = handler.getParameters().get(0).getName().toString();
-    StatementTree last =
-        handler.getBody().getStatements().stream()
-            .filter(IfTree.class::isInstance)
-            .filter(chain -> chain.toString().contains(message + " instanceof "))
-            .findFirst()
-            .orElse(null);
-    while (last instanceof IfTree branch) {
-      last = branch.getElseStatement();
-    }
-    if (!(last instanceof BlockTree block) || block.getStatements().size() != 1) {
-      return false;
-    }
-    String statement = block.getStatements().get(0).toString();
-    return statement.equals("throw unhandled(" + message + ");")
-        || methods(actor)
-            .filter(next -> statement.equals(next.getName() + "(" + message + ");"))
-            .anyMatch(next -> endsInFailure(actor, next));
-  }
-
-  private static Stream<MethodTree> methods(ClassTree type) {
-    return type.getMembers().stream()
-        .filter(MethodTree.class::isInstance)
-        .map(MethodTree.class::cast);
-  }
-
-  private static JavaFileObject file(String source) {
-    return new SimpleJavaFileObject(
-        URI.create("string:///Actor.java"), JavaFileObject.Kind.SOURCE) {
-      @Override
-      public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-        return source;
+  private static List<String> sources(Path directory) throws IOException {
+    List<String> sources = new ArrayList<>();
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        sources.add(Files.readString(file));
       }
-    };
+    }
+    return sources;
   }
+
+  /** A message type outside {@code protocol} counts as {@code Object}, which has no records. */
+  private static Class<?> protocol(String name) {
+    try {
+      return Class.forName("io.faultline.protocol." + name);
+    } catch (ClassNotFoundException e) {
+      return Object.class;
+    }
+  }
+
+  private sealed interface M {}
+
+  private sealed interface Group extends M {}
+
+  private record A() implements M {}
+
+  private record B() implements Group {}
+
+  private record C() implements Group {}
 
   private static final class Deaf extends MachineActor<VmaMessage> {
 
