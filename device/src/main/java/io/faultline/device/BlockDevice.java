@@ -131,16 +131,11 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
     int[] pages = request.pages();
     if (request.plug() instanceof Read read) {
       trace(DriveEvent.ReadFailed::new, pages);
-      tellSwapCache(read.replyTo(), new SwapCacheMessage.ReadFailed(read.requestId(), pages));
+      read.replyTo().tell(new SwapCacheMessage.ReadFailed(read.requestId(), pages));
     } else if (request.plug() instanceof Write write) {
       trace(DriveEvent.WriteFailed::new, pages);
-      tellSwapCache(write.replyTo(), new SwapCacheMessage.WriteFailed(write.requestId(), pages));
+      write.replyTo().tell(new SwapCacheMessage.WriteFailed(write.requestId(), pages));
     }
-  }
-
-  /** Only requests to a swap area can fail, and the swap cache sends all of those. */
-  private static void tellSwapCache(ActorRef<?> sender, SwapCacheMessage error) {
-    sender.<SwapCacheMessage>unsafeUpcast().tell(error);
   }
 
   private void answer(DeviceRequest<BlockDeviceMessage> request) {

@@ -18,10 +18,10 @@ public sealed interface BlockDeviceMessage {
    *
    * @param requestId chosen by the sender, and returned in every reply
    * @param pages addresses in the order in which they are issued, at least one
-   * @param replyTo receives {@link SwapCacheMessage.ReadCompleted} one or more times, until every
-   *     page has been reported once
+   * @param replyTo receives {@link SwapCacheMessage.ReadCompleted} or {@link
+   *     SwapCacheMessage.ReadFailed} one or more times, until every page has been reported once
    */
-  record Read(long requestId, int[] pages, ActorRef<? super SwapCacheMessage.ReadCompleted> replyTo)
+  record Read(long requestId, int[] pages, ActorRef<? super SwapCacheMessage.DriveReply> replyTo)
       implements BlockDeviceMessage {}
 
   /**
@@ -33,15 +33,15 @@ public sealed interface BlockDeviceMessage {
    * @param pages addresses in the order in which they are issued, at least one
    * @param contents the tag to write to each of {@code pages}
    * @param writer see {@link Writers}
-   * @param replyTo receives {@link SwapCacheMessage.WriteCompleted} one or more times, until every
-   *     page has been reported once
+   * @param replyTo receives {@link SwapCacheMessage.WriteCompleted} or {@link
+   *     SwapCacheMessage.WriteFailed} one or more times, until every page has been reported once
    */
   record Write(
       long requestId,
       int[] pages,
       int[] contents,
       int writer,
-      ActorRef<? super SwapCacheMessage.WriteCompleted> replyTo)
+      ActorRef<? super SwapCacheMessage.DriveReply> replyTo)
       implements BlockDeviceMessage {}
 
   /**

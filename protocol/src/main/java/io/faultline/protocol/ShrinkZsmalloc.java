@@ -8,4 +8,4 @@ package io.faultline.protocol;
  * @param defersByPriority whether deferred work is scaled by the priority, as since Linux 5.13
  */
 public record ShrinkZsmalloc(int priority, boolean defersByPriority)
-    implements SwapCacheMessage, ZswapMessage.OfPool {}
+    implements SwapCacheMessage.Accounting, ZswapMessage.OfPool {}

@@ -6,64 +6,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Messages to the swap cache, which also counts the references to each slot and starts all swap
- * I/O. The {@linkplain io.faultline.protocol package comment} defines the terms.
+ * I/O. They are grouped by subject, and each group precedes its records. The {@linkplain
+ * io.faultline.protocol package comment} defines the terms.
  */
 public sealed interface SwapCacheMessage
-    permits SwapCacheMessage.Lookup,
-        SwapCacheMessage.LookupRun,
-        ShrinkZsmalloc,
-        SwapCacheMessage.LookupFolio,
-        SwapCacheMessage.MapFolio,
-        SwapCacheMessage.Unplugged,
-        SwapCacheMessage.Unuse,
-        SwapCacheMessage.FreeSlots,
-        SwapCacheMessage.SlotsSearched,
-        SwapCacheMessage.Reuse,
-        SwapCacheMessage.Duplicate,
-        SwapCacheMessage.FreeEntries,
-        SwapCacheMessage.FreeRanges,
-        SwapCacheMessage.TimeZap,
-        SwapCacheMessage.Unmapped,
-        SwapCacheMessage.FreeUnreferenced,
-        SwapCacheMessage.NextInUse,
-        SwapCacheMessage.ReadWindow,
-        SwapCacheMessage.ReadEntries,
-        SwapCacheMessage.ReadPart,
-        SwapCacheMessage.Prefetch,
-        SwapCacheMessage.ReadCompleted,
-        SwapCacheMessage.WriteCompleted,
-        SwapCacheMessage.ReadFailed,
-        SwapCacheMessage.WriteFailed,
-        SwapCacheMessage.Abandoned,
-        SwapCacheMessage.LacksMapping,
-        SwapCacheMessage.Evict,
-        SwapCacheMessage.WhoMaps,
-        SwapCacheMessage.Drop,
-        SwapCacheMessage.AwaitReads,
-        SwapCacheMessage.AtLimit,
-        SwapCacheMessage.RaceSlept,
-        SwapCacheMessage.CountSwap,
-        SwapCacheMessage.SwapFull,
-        SwapCacheMessage.ReclaimSlots,
-        SwapCacheMessage.Stored,
-        SwapCacheMessage.Loaded,
-        SwapCacheMessage.InZswap,
-        SwapCacheMessage.Neighbors,
-        SwapCacheMessage.NotInZswap,
-        SwapCacheMessage.WriteBack,
-        SwapCacheMessage.WalkEnded,
-        SwapCacheMessage.ShrinkEnded,
-        SwapCacheMessage.DropWritten,
-        SwapCacheMessage.WritebackBatchesExpired,
-        SwapCacheMessage.WriteBackRechecked,
-        SwapCacheMessage.BeginZramRequests,
-        SwapCacheMessage.ZramRequestDue,
-        SwapCacheMessage.ZramWorked,
+    permits SwapCacheMessage.Lookups,
+        SwapCacheMessage.Swapins,
+        SwapCacheMessage.DriveReply,
+        SwapCacheMessage.Evictions,
+        SwapCacheMessage.References,
+        SwapCacheMessage.Releases,
+        SwapCacheMessage.Writebacks,
+        SwapCacheMessage.ZramWork,
+        SwapCacheMessage.Accounting,
         SwapCacheMessage.Scheduled,
         Charged {
 
   /** Makes {@link Dispatched}, which several actors receive, a message of this actor. */
   sealed interface Scheduled extends SwapCacheMessage permits Dispatched {}
+
+  /** The lookups of faults and of swapoff, up to a hit or a miss. */
+  sealed interface Lookups extends SwapCacheMessage {}
 
   /**
    * A VMA looks up the page of a fault. If the page is cached, the reply is {@link
@@ -71,7 +34,7 @@ public sealed interface SwapCacheMessage
    * read. A miss goes to the actor that chooses the window, as {@link
    * ReadaheadMessage.ChooseWindow} or {@link VmaMessage.Missed}.
    */
-  record Lookup(SwapFault fault) implements SwapCacheMessage {}
+  record Lookup(SwapFault fault) implements Lookups {}
 
   /**
    * A VMA combines the lookups for reads of consecutive pages, when no other event can occur
@@ -81,7 +44,7 @@ public sealed interface SwapCacheMessage
    * @param fault the fault on the first page
    * @param entries the swap entries of that page and of the following ones
    */
-  record LookupRun(SwapFault fault, long[] entries) implements SwapCacheMessage {
+  record LookupRun(SwapFault fault, long[] entries) implements Lookups {
 
     /** One of the faults, counted from 0. */
     public SwapFault fault(int index) {
@@ -98,19 +61,13 @@ public sealed interface SwapCacheMessage
    * @param reclaims as in {@link MemoryMessage.ChargeFolio}
    */
   record LookupFolio(SwapFault fault, int sizes, boolean countsBusy, boolean reclaims)
-      implements SwapCacheMessage {
+      implements Lookups {
 
     /** Returns this lookup with only the sizes that are smaller than {@code pages}. */
     public LookupFolio below(int pages) {
       return new LookupFolio(fault, sizes & (pages - 1), countsBusy, reclaims);
     }
   }
-
-  /**
-   * The swap cache sends this to itself when a fault has submitted its reads to the drives. The
-   * fault then continues with its own page.
-   */
-  record Unplugged(SwapFault fault) implements SwapCacheMessage {}
 
   /**
    * A VMA asks to map the other pages of a fault's folio. The reply is {@link
@@ -120,83 +77,29 @@ public sealed interface SwapCacheMessage
    *     fault's slot
    * @param exclusive whether only the PTEs of these pages and of the fault refer to the folio
    */
-  record MapFolio(SwapFault fault, int[] pages, boolean exclusive) implements SwapCacheMessage {}
+  record MapFolio(SwapFault fault, int[] pages, boolean exclusive) implements Lookups {}
 
   /**
    * A VMA asks for a page on behalf of swapoff. The swap cache reads it as {@code rules} specifies,
    * and also waits for its writeback. The reply is that of a {@link Lookup}, or {@link
    * VmaMessage.NoMemory}.
    */
-  record Unuse(SwapFault fault, UnuseRules rules) implements SwapCacheMessage {}
+  record Unuse(SwapFault fault, UnuseRules rules) implements Lookups {}
 
   /**
-   * A VMA frees the slots of pages that are both mapped and in the swap cache ({@code
-   * try_to_free_swap}). The slot of a page under writeback is freed after the write. The VMA has
-   * already dropped its record of the slots.
+   * Answers {@link MemoryMessage.WhoIsAtLimit}.
    *
-   * @param cpu the CPU whose slot cache collects the freed slots
-   * @param entries the slots
+   * @param requests the charges of swap-ins that reclaim at {@code memory.max}
+   * @param pagesCharged for each of them, the pages that were charged before the reclaim
    */
-  record FreeSlots(int cpu, long[] entries) implements SwapCacheMessage {}
+  record AtLimit(SwapCacheMessage postponed, int[] requests, int[] pagesCharged)
+      implements Lookups {}
 
-  /**
-   * A VMA reports a write to a page that is both mapped and in the swap cache. The slot is freed
-   * unless another PTE refers to it or the page is under writeback ({@code reuse_swap_page}, up to
-   * Linux 5.17). The reply is {@link VmaMessage.Reused}.
-   */
-  record Reuse(SwapFault fault) implements SwapCacheMessage {}
+  /** Answers {@link ZswapMessage.IsPresent}. It is a hint: the entry may be gone by now. */
+  record InZswap(SwapFault fault, boolean present) implements Lookups {}
 
-  /**
-   * A VMA reports that a fork has copied PTEs with swap entries. Each copy adds a reference to its
-   * slot ({@code swap_duplicate}).
-   *
-   * @param entries the entry of each copy
-   */
-  record Duplicate(long[] entries) implements SwapCacheMessage {}
-
-  /**
-   * A VMA reports that it has cleared PTEs with swap entries ({@code free_swap_and_cache}). A slot
-   * without other references is freed, and its page leaves the swap cache. A page that is locked or
-   * under writeback stays until reclaim finds it.
-   *
-   * @param cpu the CPU whose slot cache collects the freed slots
-   * @param entries the entry of each PTE
-   */
-  record FreeEntries(int cpu, long[] entries) implements SwapCacheMessage {}
-
-  /**
-   * Like {@link FreeEntries}, except that consecutive slots without other references bypass the
-   * CPU's slot cache ({@code __swap_entries_free}).
-   */
-  record FreeRanges(int cpu, long[] entries) implements SwapCacheMessage {}
-
-  /**
-   * A VMA reports that it has cleared the last PTEs that mapped some cached pages ({@code
-   * free_page_and_swap_cache}). Each page is dropped, unless a PTE refers to its slot or it is
-   * under writeback.
-   *
-   * @param cpu the CPU whose slot cache collects the freed slots
-   * @param entries the slots
-   */
-  record Unmapped(int cpu, long[] entries) implements SwapCacheMessage {}
-
-  /**
-   * A swapoff ends a pass. The swap cache drops the area's pages that nothing else refers to.
-   *
-   * @param area index of the area
-   * @param cpu the CPU whose slot cache collects the freed slots
-   */
-  record FreeUnreferenced(int area, int cpu) implements SwapCacheMessage {}
-
-  /**
-   * A swapoff asks for the next slot of an area that a PTE or the swap cache refers to ({@code
-   * find_next_to_unuse}).
-   *
-   * @param after the swap entry after which the search starts
-   * @param replyTo receives {@link SwapoffMessage.NextSlot}
-   */
-  record NextInUse(long after, ActorRef<? super SwapoffMessage.NextSlot> replyTo)
-      implements SwapCacheMessage {}
+  /** The choice and the reading of the pages that a miss or a prefetch brings in. */
+  sealed interface Swapins extends SwapCacheMessage {}
 
   /**
    * Answers {@link ReadaheadMessage.ChooseWindow} for cluster readahead. The swap cache reads the
@@ -217,7 +120,7 @@ public sealed interface SwapCacheMessage
       int behind,
       @OmittedIfNull long @Nullable [] offsets,
       boolean stolen)
-      implements SwapCacheMessage {
+      implements Swapins {
 
     /** A window without a list. */
     public ReadWindow(SwapFault fault, int window, long stride, int behind, boolean stolen) {
@@ -233,16 +136,59 @@ public sealed interface SwapCacheMessage
    * @param entries the window in ascending order of addresses, the fault's own entry included
    * @param stolen whether hits were needed to open the window, and other tasks earned all of them
    */
-  record ReadEntries(SwapFault fault, long[] entries, boolean stolen) implements SwapCacheMessage {}
+  record ReadEntries(SwapFault fault, long[] entries, boolean stolen) implements Swapins {}
 
   /** Like {@link ReadEntries}, for the slots of a window before or after a hold. */
-  record ReadPart(SwapFault fault, long[] entries, boolean stolen) implements SwapCacheMessage {}
+  record ReadPart(SwapFault fault, long[] entries, boolean stolen) implements Swapins {}
 
   /**
    * A VMA lists entries to read for {@code MADV_WILLNEED}. The reply is {@link
    * VmaMessage.Prefetched}.
    */
-  record Prefetch(SwapFault caller, long[] entries) implements SwapCacheMessage {}
+  record Prefetch(SwapFault caller, long[] entries) implements Swapins {}
+
+  /**
+   * Answers {@link VmaMessage.ListNeighbors} with the entries that are in the fault's swap area.
+   */
+  record Neighbors(SwapFault fault, long[] entries) implements Swapins {}
+
+  /** Answers {@link ZswapMessage.WhichAreAbsent}. */
+  record NotInZswap(SwapFault fault, long[] entries) implements Swapins {}
+
+  /**
+   * The swap cache sends this to itself when a fault has submitted its reads to the drives. The
+   * fault then continues with its own page.
+   */
+  record Unplugged(SwapFault fault) implements Swapins {}
+
+  /** The swap cache's own timer for the sleep of a task that lost the race for a slot. */
+  record RaceSlept(ReadEntries read) implements Swapins {}
+
+  /**
+   * Answers {@link ZswapMessage.Load}, once the CPU time of decompressing has passed.
+   *
+   * @param requestId as in the load
+   * @param found for each page whether zswap had it; the others are to be read from the device
+   * @param contents the content tags of the pages that were found
+   * @param dirty whether zswap has dropped its copies, so that the pages must be written when they
+   *     are next evicted
+   */
+  record Loaded(int requestId, boolean[] found, int[] contents, boolean dirty) implements Swapins {}
+
+  /**
+   * Memory has found nothing to reclaim, and waits for pages that are being read. The reply is
+   * {@link MemoryMessage.ReadsAwaited}. It comes after {@code nanos} if any page is being read, and
+   * otherwise after {@code leastNanos}.
+   *
+   * @param group the cgroup whose pages count, with those of its descendants
+   */
+  record AwaitReads(int group, long nanos, long leastNanos) implements Swapins {}
+
+  /**
+   * A block device's reply to a {@link BlockDeviceMessage.Read} or a {@link
+   * BlockDeviceMessage.Write}. The page cache of a file receives these too.
+   */
+  sealed interface DriveReply extends SwapCacheMessage, VmaMessage {}
 
   /**
    * A block device reports that it has read some or all pages of one {@link
@@ -253,8 +199,7 @@ public sealed interface SwapCacheMessage
    * @param contents the tag last written to each of {@code pages}, or 0 for a page that was never
    *     written
    */
-  record ReadCompleted(long requestId, int[] pages, int[] contents)
-      implements SwapCacheMessage, VmaMessage {}
+  record ReadCompleted(long requestId, int[] pages, int[] contents) implements DriveReply {}
 
   /**
    * A block device reports that it has written some or all pages of one {@link
@@ -263,7 +208,16 @@ public sealed interface SwapCacheMessage
    * @param requestId as in the write
    * @param pages addresses on the device, in pages
    */
-  record WriteCompleted(long requestId, int[] pages) implements SwapCacheMessage, VmaMessage {}
+  record WriteCompleted(long requestId, int[] pages) implements DriveReply {}
+
+  /** Replaces {@link ReadCompleted} after an I/O error. */
+  record ReadFailed(long requestId, int[] pages) implements DriveReply {}
+
+  /** Replaces {@link WriteCompleted} after an I/O error. */
+  record WriteFailed(long requestId, int[] pages) implements DriveReply {}
+
+  /** The pages that reclaim takes out of memory. */
+  sealed interface Evictions extends SwapCacheMessage {}
 
   /**
    * A VMA hands over pages that it has unmapped for reclaim. The swap cache adds those that it does
@@ -296,13 +250,13 @@ public sealed interface SwapCacheMessage
       int evictionAge,
       int[] tiers,
       int[] pinned)
-      implements SwapCacheMessage {}
+      implements Evictions {}
 
   /**
    * Reclaim asks which VMAs map some frames for which it has received no {@link
    * MemoryMessage.Mapped}. The reply is {@link MemoryMessage.MappedBy}.
    */
-  record WhoMaps(int job, int[] frames) implements SwapCacheMessage {}
+  record WhoMaps(int job, int[] frames) implements Evictions {}
 
   /**
    * Reclaim asks the swap cache to drop unmapped folios, unless they are locked or in use. The
@@ -311,35 +265,7 @@ public sealed interface SwapCacheMessage
    * @param heads see {@link Heads}
    */
   record Drop(int job, int cpu, int[] frames, int[] heads, int evictionAge, int[] tiers)
-      implements SwapCacheMessage {}
-
-  /**
-   * The swap areas report that a CPU has allocated slots from one area. The swap cache accounts for
-   * the area's locks, which it owns.
-   *
-   * @param entry one of the slots
-   * @param searches the calls of the area's allocator
-   * @param fragmented the slots that were found while the area had no free cluster
-   * @param listOperations how often the lists of clusters were used since the last such message
-   */
-  record SlotsSearched(
-      int cpu, long entry, int searches, int slots, int fragmented, int listOperations)
-      implements SwapCacheMessage {}
-
-  /**
-   * The swap areas report that the number of free slots has crossed half of all slots ({@code
-   * vm_swap_full}).
-   *
-   * @param full whether swap is more than half full
-   */
-  record SwapFull(boolean full) implements SwapCacheMessage {}
-
-  /**
-   * The swap areas report the used slots that a search passed while swap was more than half full.
-   * The swap cache frees those that only a page in memory refers to ({@code
-   * __try_to_reclaim_swap}).
-   */
-  record ReclaimSlots(int cpu, long[] entries) implements SwapCacheMessage {}
+      implements Evictions {}
 
   /**
    * Answers {@link ZswapMessage.Store}.
@@ -350,30 +276,109 @@ public sealed interface SwapCacheMessage
    * @param cpuNanos CPU time that compressing took
    */
   record Stored(int requestId, boolean[] stored, boolean[] stay, long cpuNanos)
-      implements SwapCacheMessage {}
+      implements Evictions {}
+
+  /** Memory reports that a page whose write has failed belongs to no anonymous mapping. */
+  record LacksMapping(int frame) implements Evictions {}
+
+  /** The references to slots, and the slots of pages that stay mapped. */
+  sealed interface References extends SwapCacheMessage {}
 
   /**
-   * Answers {@link ZswapMessage.Load}, once the CPU time of decompressing has passed.
+   * A VMA frees the slots of pages that are both mapped and in the swap cache ({@code
+   * try_to_free_swap}). The slot of a page under writeback is freed after the write. The VMA has
+   * already dropped its record of the slots.
    *
-   * @param requestId as in the load
-   * @param found for each page whether zswap had it; the others are to be read from the device
-   * @param contents the content tags of the pages that were found
-   * @param dirty whether zswap has dropped its copies, so that the pages must be written when they
-   *     are next evicted
+   * @param cpu the CPU whose slot cache collects the freed slots
+   * @param entries the slots
    */
-  record Loaded(int requestId, boolean[] found, int[] contents, boolean dirty)
-      implements SwapCacheMessage {}
-
-  /** Answers {@link ZswapMessage.IsPresent}. It is a hint: the entry may be gone by now. */
-  record InZswap(SwapFault fault, boolean present) implements SwapCacheMessage {}
+  record FreeSlots(int cpu, long[] entries) implements References {}
 
   /**
-   * Answers {@link VmaMessage.ListNeighbors} with the entries that are in the fault's swap area.
+   * A VMA reports a write to a page that is both mapped and in the swap cache. The slot is freed
+   * unless another PTE refers to it or the page is under writeback ({@code reuse_swap_page}, up to
+   * Linux 5.17). The reply is {@link VmaMessage.Reused}.
    */
-  record Neighbors(SwapFault fault, long[] entries) implements SwapCacheMessage {}
+  record Reuse(SwapFault fault) implements References {}
 
-  /** Answers {@link ZswapMessage.WhichAreAbsent}. */
-  record NotInZswap(SwapFault fault, long[] entries) implements SwapCacheMessage {}
+  /**
+   * A VMA reports that a fork has copied PTEs with swap entries. Each copy adds a reference to its
+   * slot ({@code swap_duplicate}).
+   *
+   * @param entries the entry of each copy
+   */
+  record Duplicate(long[] entries) implements References {}
+
+  /**
+   * The swap areas report that the number of free slots has crossed half of all slots ({@code
+   * vm_swap_full}).
+   *
+   * @param full whether swap is more than half full
+   */
+  record SwapFull(boolean full) implements References {}
+
+  /**
+   * A swapoff asks for the next slot of an area that a PTE or the swap cache refers to ({@code
+   * find_next_to_unuse}).
+   *
+   * @param after the swap entry after which the search starts
+   * @param replyTo receives {@link SwapoffMessage.NextSlot}
+   */
+  record NextInUse(long after, ActorRef<? super SwapoffMessage.NextSlot> replyTo)
+      implements References {}
+
+  /** The slots and cached pages that are let go without being mapped or evicted. */
+  sealed interface Releases extends SwapCacheMessage {}
+
+  /**
+   * A VMA reports that it has cleared PTEs with swap entries ({@code free_swap_and_cache}). A slot
+   * without other references is freed, and its page leaves the swap cache. A page that is locked or
+   * under writeback stays until reclaim finds it.
+   *
+   * @param cpu the CPU whose slot cache collects the freed slots
+   * @param entries the entry of each PTE
+   */
+  record FreeEntries(int cpu, long[] entries) implements Releases {}
+
+  /**
+   * Like {@link FreeEntries}, except that consecutive slots without other references bypass the
+   * CPU's slot cache ({@code __swap_entries_free}).
+   */
+  record FreeRanges(int cpu, long[] entries) implements Releases {}
+
+  /**
+   * A VMA reports that it has cleared the last PTEs that mapped some cached pages ({@code
+   * free_page_and_swap_cache}). Each page is dropped, unless a PTE refers to its slot or it is
+   * under writeback.
+   *
+   * @param cpu the CPU whose slot cache collects the freed slots
+   * @param entries the slots
+   */
+  record Unmapped(int cpu, long[] entries) implements Releases {}
+
+  /**
+   * A fault on a slot that forks share has failed, and no fork maps the page. A fork that has read
+   * the page since may have left its {@link Unmapped} to that fault.
+   */
+  record Abandoned(int cpu, long entry) implements Releases {}
+
+  /**
+   * A swapoff ends a pass. The swap cache drops the area's pages that nothing else refers to.
+   *
+   * @param area index of the area
+   * @param cpu the CPU whose slot cache collects the freed slots
+   */
+  record FreeUnreferenced(int area, int cpu) implements Releases {}
+
+  /**
+   * The swap areas report the used slots that a search passed while swap was more than half full.
+   * The swap cache frees those that only a page in memory refers to ({@code
+   * __try_to_reclaim_swap}).
+   */
+  record ReclaimSlots(int cpu, long[] entries) implements Releases {}
+
+  /** The pages that zswap writes back to their slots. */
+  sealed interface Writebacks extends SwapCacheMessage {}
 
   /**
    * Zswap asks the swap cache to take a page and write it to its slot, unless the page is already
@@ -390,7 +395,7 @@ public sealed interface SwapCacheMessage
    */
   record WriteBack(
       int writeback, long entry, int content, boolean forReclaim, int thread, boolean plugged)
-      implements SwapCacheMessage {
+      implements Writebacks {
 
     /** The writer that the drive sees. */
     public int writer() {
@@ -398,58 +403,34 @@ public sealed interface SwapCacheMessage
     }
   }
 
-  /** Zswap reports the end of a thread's walk, if writeback is batched. */
-  record WalkEnded(int thread) implements SwapCacheMessage {}
-
-  /**
-   * The swap cache passes the shrinker's reply on, after the writes of its last {@link WalkEnded}.
-   */
-  record ShrinkEnded(MemoryMessage.Shrunk reply, ActorRef<? super MemoryMessage.Shrunk> replyTo)
-      implements SwapCacheMessage {}
-
-  /** The swap cache's own timer, which submits the batches of zswap's writeback. */
-  record WritebackBatchesExpired() implements SwapCacheMessage {}
-
-  /**
-   * Memory asks for the frame of a page that zswap has written back. The reply is {@link
-   * MemoryMessage.Release}, unless the page is in use.
-   */
-  record DropWritten(int frame, int evictionAge) implements SwapCacheMessage {}
-
   /**
    * Answers {@link ZswapMessage.WritebackResumes}. It continues a {@link WriteBack} whose thread
    * was held, during which zswap may have lost the entry.
    *
    * @param same false if zswap has found that the slot has another entry by now, or none
    */
-  record WriteBackRechecked(WriteBack asked, boolean same) implements SwapCacheMessage {}
+  record WriteBackRechecked(WriteBack asked, boolean same) implements Writebacks {}
+
+  /** Zswap reports the end of a thread's walk, if writeback is batched. */
+  record WalkEnded(int thread) implements Writebacks {}
 
   /**
-   * Memory has found nothing to reclaim, and waits for pages that are being read. The reply is
-   * {@link MemoryMessage.ReadsAwaited}. It comes after {@code nanos} if any page is being read, and
-   * otherwise after {@code leastNanos}.
-   *
-   * @param group the cgroup whose pages count, with those of its descendants
+   * The swap cache passes the shrinker's reply on, after the writes of its last {@link WalkEnded}.
    */
-  record AwaitReads(int group, long nanos, long leastNanos) implements SwapCacheMessage {}
+  record ShrinkEnded(MemoryMessage.Shrunk reply, ActorRef<? super MemoryMessage.Shrunk> replyTo)
+      implements Writebacks {}
+
+  /** The swap cache's own timer, which submits the batches of zswap's writeback. */
+  record WritebackBatchesExpired() implements Writebacks {}
 
   /**
-   * Answers {@link MemoryMessage.WhoIsAtLimit}.
-   *
-   * @param requests the charges of swap-ins that reclaim at {@code memory.max}
-   * @param pagesCharged for each of them, the pages that were charged before the reclaim
+   * Memory asks for the frame of a page that zswap has written back. The reply is {@link
+   * MemoryMessage.Release}, unless the page is in use.
    */
-  record AtLimit(SwapCacheMessage postponed, int[] requests, int[] pagesCharged)
-      implements SwapCacheMessage {}
+  record DropWritten(int frame, int evictionAge) implements Writebacks {}
 
-  /** The swap cache's own timer for the sleep of a task that lost the race for a slot. */
-  record RaceSlept(ReadEntries read) implements SwapCacheMessage {}
-
-  /**
-   * Memory asks for a cgroup's swap usage. The swap cache counts its slots, and forwards the
-   * request as {@link SwapAreasMessage.CountFree}.
-   */
-  record CountSwap(MemoryMessage.ReadGroup read) implements SwapCacheMessage {}
+  /** The recompression and writeback of zram devices. */
+  sealed interface ZramWork extends SwapCacheMessage {}
 
   /**
    * The workload starts the requests to zram devices, such as recompression and writeback.
@@ -460,7 +441,7 @@ public sealed interface SwapCacheMessage
    */
   record BeginZramRequests(
       boolean measured, ActorRef<? super WorkloadMessage.ZramRequestsFinished> replyTo)
-      implements SwapCacheMessage {}
+      implements ZramWork {}
 
   /**
    * The swap cache's own timer for the start of a request to a zram device.
@@ -468,30 +449,38 @@ public sealed interface SwapCacheMessage
    * @param thread the thread that makes the requests of that device
    * @param request its index among them
    */
-  record ZramRequestDue(int thread, int request, boolean measured) implements SwapCacheMessage {}
+  record ZramRequestDue(int thread, int request, boolean measured) implements ZramWork {}
 
   /** The swap cache's own timer for the CPU time that a zram request spends on one page. */
-  record ZramWorked(int thread) implements SwapCacheMessage {}
+  record ZramWorked(int thread) implements ZramWork {}
+
+  /** The time spent on the locks of swap areas, and the space that swap uses. */
+  sealed interface Accounting extends SwapCacheMessage
+      permits SlotsSearched, TimeZap, CountSwap, ShrinkZsmalloc {}
+
+  /**
+   * The swap areas report that a CPU has allocated slots from one area. The swap cache accounts for
+   * the area's locks, which it owns.
+   *
+   * @param entry one of the slots
+   * @param searches the calls of the area's allocator
+   * @param fragmented the slots that were found while the area had no free cluster
+   * @param listOperations how often the lists of clusters were used since the last such message
+   */
+  record SlotsSearched(
+      int cpu, long entry, int searches, int slots, int fragmented, int listOperations)
+      implements Accounting {}
 
   /**
    * A VMA asks for the time that locks and compressed objects add to the slots that a task has just
    * freed.
    */
   record TimeZap(int task, int cpu, ActorRef<? super VmaMessage.ZapTook> replyTo)
-      implements SwapCacheMessage {}
-
-  /** Replaces {@link ReadCompleted} after an I/O error. */
-  record ReadFailed(long requestId, int[] pages) implements SwapCacheMessage {}
-
-  /** Replaces {@link WriteCompleted} after an I/O error. */
-  record WriteFailed(long requestId, int[] pages) implements SwapCacheMessage {}
+      implements Accounting {}
 
   /**
-   * A fault on a slot that forks share has failed, and no fork maps the page. A fork that has read
-   * the page since may have left its {@link Unmapped} to that fault.
+   * Memory asks for a cgroup's swap usage. The swap cache counts its slots, and forwards the
+   * request as {@link SwapAreasMessage.CountFree}.
    */
-  record Abandoned(int cpu, long entry) implements SwapCacheMessage {}
-
-  /** Memory reports that a page whose write has failed belongs to no anonymous mapping. */
-  record LacksMapping(int frame) implements SwapCacheMessage {}
+  record CountSwap(MemoryMessage.ReadGroup read) implements Accounting {}
 }

@@ -64,8 +64,7 @@ public sealed interface VmaMessage
         VmaMessage.WriteHeld,
         VmaMessage.WritesPrepared,
         VmaMessage.Sync,
-        SwapCacheMessage.ReadCompleted,
-        SwapCacheMessage.WriteCompleted,
+        SwapCacheMessage.DriveReply,
         Charged {
 
   /** A thread that populates or unmaps the VMA has a CPU. */

@@ -28,7 +28,9 @@ import io.faultline.protocol.MemoryMessage.ChargeFile;
 import io.faultline.protocol.MemoryMessage.FileRead;
 import io.faultline.protocol.MmMessage.Purpose;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
+import io.faultline.protocol.SwapCacheMessage.ReadFailed;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
+import io.faultline.protocol.SwapCacheMessage.WriteFailed;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.TaskMessage.Served;
@@ -215,6 +217,8 @@ public final class PageCache extends MachineActor<VmaMessage> {
       flusher.sync(sync.expired());
     } else if (message instanceof EndRun) {
       // A run on a file never continues after a fault, so a preemption has nothing to cut short.
+    } else if (message instanceof ReadFailed || message instanceof WriteFailed) {
+      throw new IllegalStateException("only the I/O of a swap area may fail: " + message);
     } else {
       throw unhandled(message);
     }

@@ -1,5 +1,7 @@
 package io.faultline.actors.swap;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
@@ -18,6 +20,8 @@ import io.faultline.protocol.ReadaheadMessage.UnusedDropped;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.Evict;
+import io.faultline.protocol.SwapCacheMessage.Evictions;
+import io.faultline.protocol.SwapCacheMessage.LacksMapping;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.WhoMaps;
 import io.faultline.protocol.Tracepoints;
@@ -89,6 +93,19 @@ final class Pageout {
     this.memory = outside.memory();
     this.zswap = outside.zswap();
     this.self = self;
+  }
+
+  /** Handles the messages of the group that {@link SwapCache} does not test for first. */
+  void handle(Evictions message) {
+    if (message instanceof WhoMaps asked) {
+      whoMaps(asked);
+    } else if (message instanceof Drop drop) {
+      drop(drop);
+    } else if (message instanceof LacksMapping page) {
+      slots.lacksMapping(page.frame());
+    } else {
+      throw unhandled(message);
+    }
   }
 
   /** Writes unmapped folios to swap; frees those that swap has already. */
@@ -173,7 +190,7 @@ final class Pageout {
   }
 
   /** Tells memory where pages are mapped that have come from swap. */
-  void whoMaps(WhoMaps asked) {
+  private void whoMaps(WhoMaps asked) {
     CachedFrames known = slots.frames();
     int[] vmas = new int[asked.frames().length];
     int[] pages = new int[vmas.length];
@@ -186,7 +203,7 @@ final class Pageout {
   }
 
   /** Drops folios that nobody maps. */
-  void drop(Drop drop) {
+  private void drop(Drop drop) {
     locks.runsOn(drop.cpu(), clock.now());
     int[] heads = Heads.distinct(drop.heads());
     Fate[] fates = new Fate[heads.length];

@@ -1,10 +1,19 @@
 package io.faultline.actors.swap;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.SlotWanted;
 import io.faultline.protocol.MemoryMessage.Unmapped;
+import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.Abandoned;
+import io.faultline.protocol.SwapCacheMessage.FreeEntries;
+import io.faultline.protocol.SwapCacheMessage.FreeRanges;
+import io.faultline.protocol.SwapCacheMessage.FreeUnreferenced;
+import io.faultline.protocol.SwapCacheMessage.ReclaimSlots;
+import io.faultline.protocol.SwapCacheMessage.Releases;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import java.util.Arrays;
@@ -28,8 +37,28 @@ final class PagesLetGo {
     this.memory = memory;
   }
 
+  void handle(Releases message) {
+    if (message instanceof FreeEntries free) {
+      freeEntries(free.cpu(), free.entries(), false);
+    } else if (message instanceof FreeRanges free) {
+      freeEntries(free.cpu(), free.entries(), true);
+    } else if (message instanceof SwapCacheMessage.Unmapped unmapped) {
+      unmapped(unmapped.cpu(), unmapped.entries());
+    } else if (message instanceof FreeUnreferenced free) {
+      freeUnreferenced(free.area(), free.cpu());
+    } else if (message instanceof ReclaimSlots passed) {
+      reclaim(passed.cpu(), passed.entries());
+    } else if (message instanceof Abandoned page) {
+      if (slots.mapped(page.entry())) {
+        unmapped(page.cpu(), new long[] {page.entry()});
+      }
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** {@code free_swap_and_cache}. */
-  void freeEntries(int cpu, long[] entries, boolean inRanges) {
+  private void freeEntries(int cpu, long[] entries, boolean inRanges) {
     count = 0;
     for (int from = 0, to; from < entries.length; from = to) {
       to = from + 1;
@@ -61,7 +90,7 @@ final class PagesLetGo {
   }
 
   /** {@code free_page_and_swap_cache}. */
-  void unmapped(int cpu, long[] entries) {
+  private void unmapped(int cpu, long[] entries) {
     int[] kept = new int[entries.length];
     int keptCount = 0;
     count = 0;
@@ -80,7 +109,7 @@ final class PagesLetGo {
   }
 
   /** The last part of {@code try_to_unuse}. */
-  void freeUnreferenced(int area, int cpu) {
+  private void freeUnreferenced(int area, int cpu) {
     count = 0;
     long entry = slots.nextInUse(SwapEntry.of(area, 0));
     while (entry != SwapEntry.NONE) {
@@ -97,7 +126,7 @@ final class PagesLetGo {
    * {@code __try_to_reclaim_swap}. The VMA of a mapped page has to forget the slot first, so it is
    * the next search that finds it free, as since v6.18; earlier kernels take it at once.
    */
-  void reclaim(int cpu, long[] entries) {
+  private void reclaim(int cpu, long[] entries) {
     count = 0;
     long previous = SwapEntry.NONE;
     for (long entry : entries) {

@@ -1,5 +1,7 @@
 package io.faultline.actors.swap;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.swap.SwapCache.AtOnce;
 import io.faultline.actors.swap.SwapCache.Backing;
@@ -7,9 +9,15 @@ import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapAreasMessage.Free;
+import io.faultline.protocol.SwapCacheMessage.Duplicate;
+import io.faultline.protocol.SwapCacheMessage.NextInUse;
+import io.faultline.protocol.SwapCacheMessage.References;
+import io.faultline.protocol.SwapCacheMessage.Reuse;
+import io.faultline.protocol.SwapCacheMessage.SwapFull;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.SwapFault.Cause;
+import io.faultline.protocol.SwapoffMessage.NextSlot;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Reused;
@@ -55,8 +63,25 @@ final class SlotReferences {
     this.firstObject = outside.readahead().vmas();
   }
 
+  /** Handles the messages of the group that {@link SwapCache} does not test for first. */
+  void handle(References message) {
+    if (message instanceof Reuse reuse) {
+      reuse(reuse.fault());
+    } else if (message instanceof Duplicate duplicate) {
+      for (long entry : duplicate.entries()) {
+        slots.duplicate(entry);
+      }
+    } else if (message instanceof NextInUse next) {
+      next.replyTo().tell(new NextSlot(slots.nextInUse(next.after())));
+    } else if (message instanceof SwapFull full) {
+      swapFull(full.full());
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** Whether swap is more than half full ({@code vm_swap_full}). */
-  void swapFull(boolean full) {
+  private void swapFull(boolean full) {
     swapFull = full;
   }
 
@@ -116,7 +141,7 @@ final class SlotReferences {
   }
 
   /** A store to a cached page frees its slot, unless another pte refers to it. */
-  void reuse(SwapFault fault) {
+  private void reuse(SwapFault fault) {
     boolean kept =
         slots.count(fault.entry()) > 0
             || slots.writeback(fault.entry())

@@ -26,40 +26,34 @@ import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapAreasMessage.CountFree;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
 import io.faultline.protocol.SwapCacheMessage;
-import io.faultline.protocol.SwapCacheMessage.AwaitReads;
-import io.faultline.protocol.SwapCacheMessage.BeginZramRequests;
+import io.faultline.protocol.SwapCacheMessage.Accounting;
 import io.faultline.protocol.SwapCacheMessage.CountSwap;
-import io.faultline.protocol.SwapCacheMessage.Drop;
-import io.faultline.protocol.SwapCacheMessage.Duplicate;
 import io.faultline.protocol.SwapCacheMessage.Evict;
-import io.faultline.protocol.SwapCacheMessage.FreeEntries;
+import io.faultline.protocol.SwapCacheMessage.Evictions;
 import io.faultline.protocol.SwapCacheMessage.FreeSlots;
-import io.faultline.protocol.SwapCacheMessage.FreeUnreferenced;
 import io.faultline.protocol.SwapCacheMessage.InZswap;
 import io.faultline.protocol.SwapCacheMessage.Loaded;
 import io.faultline.protocol.SwapCacheMessage.Lookup;
 import io.faultline.protocol.SwapCacheMessage.LookupFolio;
 import io.faultline.protocol.SwapCacheMessage.LookupRun;
+import io.faultline.protocol.SwapCacheMessage.Lookups;
 import io.faultline.protocol.SwapCacheMessage.MapFolio;
-import io.faultline.protocol.SwapCacheMessage.NextInUse;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.ReadEntries;
+import io.faultline.protocol.SwapCacheMessage.ReadFailed;
 import io.faultline.protocol.SwapCacheMessage.ReadWindow;
-import io.faultline.protocol.SwapCacheMessage.ReclaimSlots;
-import io.faultline.protocol.SwapCacheMessage.Reuse;
+import io.faultline.protocol.SwapCacheMessage.References;
+import io.faultline.protocol.SwapCacheMessage.Releases;
+import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
 import io.faultline.protocol.SwapCacheMessage.Stored;
-import io.faultline.protocol.SwapCacheMessage.SwapFull;
-import io.faultline.protocol.SwapCacheMessage.Unmapped;
-import io.faultline.protocol.SwapCacheMessage.Unplugged;
+import io.faultline.protocol.SwapCacheMessage.Swapins;
 import io.faultline.protocol.SwapCacheMessage.Unuse;
-import io.faultline.protocol.SwapCacheMessage.WhoMaps;
-import io.faultline.protocol.SwapCacheMessage.WriteBack;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
-import io.faultline.protocol.SwapCacheMessage.ZramRequestDue;
-import io.faultline.protocol.SwapCacheMessage.ZramWorked;
+import io.faultline.protocol.SwapCacheMessage.WriteFailed;
+import io.faultline.protocol.SwapCacheMessage.Writebacks;
+import io.faultline.protocol.SwapCacheMessage.ZramWork;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.SwapFault.Cause;
-import io.faultline.protocol.SwapoffMessage.NextSlot;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.UnuseRules;
 import io.faultline.protocol.UnuseRules.Hits;
@@ -241,6 +235,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
         context -> new SwapCache(state, outside, outside.clock().shortcut(context.getSelf())));
   }
 
+  /**
+   * The frequent records come first, because the test for a record is faster than that for a group.
+   */
   @Override
   protected void onMessage(SwapCacheMessage message) {
     if (message instanceof Lookup lookup) {
@@ -262,18 +259,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof ReadEntries read) {
       observed.window(read.fault(), read.entries(), read.stolen());
       swapin.readEntries(read);
-    } else if (message instanceof Unuse unuse) {
-      observed.lookedUp(unuse.fault());
-      unuse(unuse.fault(), unuse.rules());
     } else if (message instanceof Evict evict) {
       pageout.evict(evict);
-    } else if (message instanceof SwapCacheMessage.SlotsSearched search) {
-      locks.runsOn(search.cpu(), clock.now());
-      locks.searched(search);
-    } else if (message instanceof WhoMaps asked) {
-      pageout.whoMaps(asked);
-    } else if (message instanceof Drop drop) {
-      pageout.drop(drop);
     } else if (message instanceof WriteCompleted written) {
       if (written.requestId() < 0) {
         zram.writeCompleted(written);
@@ -282,97 +269,72 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       }
     } else if (message instanceof FreeSlots free) {
       references.freeSlots(free.cpu(), free.entries());
-    } else if (message instanceof Reuse reuse) {
-      references.reuse(reuse.fault());
     } else if (message instanceof Loaded loaded) {
       swapin.loaded(loaded.requestId(), loaded.found(), loaded.contents(), loaded.dirty());
     } else if (message instanceof Stored stored) {
       pageout.stored(stored);
-    } else if (message instanceof WriteBack asked) {
-      writeback.begin(asked, true);
-    } else if (message instanceof Duplicate duplicate) {
-      for (long entry : duplicate.entries()) {
-        slots.duplicate(entry);
-      }
-    } else if (message instanceof FreeEntries free) {
-      letGo.freeEntries(free.cpu(), free.entries(), false);
-    } else if (message instanceof SwapCacheMessage.FreeRanges free) {
-      letGo.freeEntries(free.cpu(), free.entries(), true);
-    } else if (message instanceof Unmapped unmapped) {
-      letGo.unmapped(unmapped.cpu(), unmapped.entries());
-    } else if (message instanceof SwapCacheMessage.TimeZap asked) {
-      timeZap(asked);
-    } else if (message instanceof FreeUnreferenced free) {
-      letGo.freeUnreferenced(free.area(), free.cpu());
-    } else if (message instanceof NextInUse next) {
-      next.replyTo().tell(new NextSlot(slots.nextInUse(next.after())));
-    } else if (message instanceof ReclaimSlots passed) {
-      letGo.reclaim(passed.cpu(), passed.entries());
-    } else if (message instanceof SwapFull full) {
-      references.swapFull(full.full());
+    } else {
+      toOwner(message);
+    }
+    charges.tell(memory);
+  }
+
+  private void toOwner(SwapCacheMessage message) {
+    if (message instanceof Accounting accounting) {
+      account(accounting);
+    } else if (message instanceof Evictions eviction) {
+      pageout.handle(eviction);
+    } else if (message instanceof Lookups lookup) {
+      onLookup(lookup);
+    } else if (message instanceof References reference) {
+      references.handle(reference);
+    } else if (message instanceof Writebacks step) {
+      writeback.handle(step);
+    } else if (message instanceof Releases release) {
+      letGo.handle(release);
+    } else if (message instanceof Swapins read) {
+      swapin.handle(read);
+    } else if (message instanceof ZramWork work) {
+      zram.handle(work);
+    } else if (message instanceof Dispatched dispatched) {
+      zram.dispatched(dispatched.task());
+    } else if (message instanceof ReadFailed read) {
+      swapin.readFailed((int) read.requestId(), read.pages());
+    } else if (message instanceof WriteFailed write) {
+      pageout.writeFailed((int) write.requestId(), write.pages());
+    } else {
+      throw unhandled(message);
+    }
+  }
+
+  private void onLookup(Lookups message) {
+    if (message instanceof Unuse unuse) {
+      observed.lookedUp(unuse.fault());
+      unuse(unuse.fault(), unuse.rules());
     } else if (message instanceof LookupFolio lookup) {
       observed.lookedUp(lookup);
       lookup(lookup);
     } else if (message instanceof MapFolio asked) {
       folios.map(asked);
-    } else if (message instanceof Unplugged unplugged) {
-      swapin.unplugged(unplugged.fault());
-    } else if (message instanceof AwaitReads asked) {
-      swapin.awaitReads(asked);
     } else if (message instanceof SwapCacheMessage.AtLimit stalled) {
       resume(stalled);
-    } else if (message instanceof SwapCacheMessage.RaceSlept slept) {
-      swapin.readEntries(slept.read(), true);
+    } else if (message instanceof InZswap answer) {
+      inZswap(answer);
+    } else {
+      throw unhandled(message);
+    }
+  }
+
+  private void account(Accounting message) {
+    if (message instanceof SlotsSearched search) {
+      locks.runsOn(search.cpu(), clock.now());
+      locks.searched(search);
+    } else if (message instanceof SwapCacheMessage.TimeZap asked) {
+      timeZap(asked);
     } else if (message instanceof ShrinkZsmalloc asked) {
       charges.shrinkZram(asked);
     } else if (message instanceof CountSwap count) {
       swapAreas.tell(new CountFree(count.read(), charges.used(count.read().group()), memory));
-    } else if (message instanceof ZramWorked worked) {
-      zram.worked(worked.thread());
-    } else if (message instanceof Dispatched dispatched) {
-      zram.dispatched(dispatched.task());
-    } else if (message instanceof ZramRequestDue due) {
-      zram.due(due);
-    } else if (message instanceof BeginZramRequests begin) {
-      zram.begin(begin);
-    } else if (message instanceof InZswap answer) {
-      inZswap(answer);
-    } else if (message instanceof SwapCacheMessage.WriteBackRechecked rechecked) {
-      writeback.begin(rechecked.asked(), rechecked.same());
-    } else if (message instanceof SwapCacheMessage.WalkEnded ended) {
-      writeback.batches.submit(ended.thread());
-    } else if (message instanceof SwapCacheMessage.ShrinkEnded ended) {
-      ended.replyTo().tell(ended.reply());
-    } else if (message instanceof SwapCacheMessage.WritebackBatchesExpired) {
-      writeback.batches.expired();
-    } else if (message instanceof SwapCacheMessage.DropWritten written) {
-      writeback.drop(written.frame(), written.evictionAge());
-    } else if (message instanceof SwapCacheMessage.ReadPart part) {
-      observed.window(part.fault(), part.entries(), part.stolen());
-      swapin.readPart(part);
-    } else if (message instanceof SwapCacheMessage.Prefetch asked) {
-      swapin.prefetch(asked);
-    } else if (message instanceof SwapCacheMessage.Neighbors listed) {
-      byIndex.listed(listed.fault(), listed.entries());
-    } else if (message instanceof SwapCacheMessage.NotInZswap absent) {
-      byIndex.chosen(absent.fault(), absent.entries());
-    } else {
-      onError(message);
-    }
-    charges.tell(memory);
-  }
-
-  private void onError(SwapCacheMessage message) {
-    if (message instanceof SwapCacheMessage.ReadFailed read) {
-      swapin.readFailed((int) read.requestId(), read.pages());
-    } else if (message instanceof SwapCacheMessage.WriteFailed write) {
-      pageout.writeFailed((int) write.requestId(), write.pages());
-    } else if (message instanceof SwapCacheMessage.LacksMapping page) {
-      slots.lacksMapping(page.frame());
-    } else if (message instanceof SwapCacheMessage.Abandoned page) {
-      if (slots.mapped(page.entry())) {
-        letGo.unmapped(page.cpu(), new long[] {page.entry()});
-      }
     } else {
       throw unhandled(message);
     }

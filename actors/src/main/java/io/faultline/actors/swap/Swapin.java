@@ -1,5 +1,7 @@
 package io.faultline.actors.swap;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.observe.Vmstat;
@@ -19,7 +21,13 @@ import io.faultline.protocol.MemoryMessage.ReadsAwaited;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.AwaitReads;
 import io.faultline.protocol.SwapCacheMessage.LookupFolio;
+import io.faultline.protocol.SwapCacheMessage.Neighbors;
+import io.faultline.protocol.SwapCacheMessage.NotInZswap;
+import io.faultline.protocol.SwapCacheMessage.Prefetch;
+import io.faultline.protocol.SwapCacheMessage.RaceSlept;
+import io.faultline.protocol.SwapCacheMessage.ReadPart;
 import io.faultline.protocol.SwapCacheMessage.ReadWindow;
+import io.faultline.protocol.SwapCacheMessage.Swapins;
 import io.faultline.protocol.SwapCacheMessage.Unplugged;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
@@ -105,6 +113,28 @@ final class Swapin {
     this.self = self;
   }
 
+  /** Handles the messages of the group that {@link SwapCache} does not test for first. */
+  void handle(Swapins message) {
+    if (message instanceof Unplugged unplugged) {
+      unplugged(unplugged.fault());
+    } else if (message instanceof AwaitReads asked) {
+      awaitReads(asked);
+    } else if (message instanceof RaceSlept slept) {
+      readEntries(slept.read(), true);
+    } else if (message instanceof ReadPart part) {
+      observed.window(part.fault(), part.entries(), part.stolen());
+      readPart(part);
+    } else if (message instanceof Prefetch asked) {
+      prefetch(asked);
+    } else if (message instanceof Neighbors listed) {
+      byIndex.listed(listed.fault(), listed.entries());
+    } else if (message instanceof NotInZswap absent) {
+      byIndex.chosen(absent.fault(), absent.entries());
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** Reads a window of slots. The usual one, an aligned block, is read without listing them. */
   void readWindow(ReadWindow read) {
     SwapFault fault = read.fault();
@@ -160,7 +190,7 @@ final class Swapin {
   }
 
   /** Reads a part of a window. A part with one slot does not count as a page that is read alone. */
-  void readPart(SwapCacheMessage.ReadPart part) {
+  private void readPart(SwapCacheMessage.ReadPart part) {
     SwapFault fault = part.fault();
     if (LongStream.of(part.entries()).anyMatch(races::mayMeetCharge)) {
       races.ask(new SwapCacheMessage.ReadEntries(fault, part.entries(), part.stolen()));
@@ -176,7 +206,7 @@ final class Swapin {
   }
 
   /** Reads a batch of {@code MADV_WILLNEED}, which is no larger than {@link #window}. */
-  void prefetch(SwapCacheMessage.Prefetch asked) {
+  private void prefetch(SwapCacheMessage.Prefetch asked) {
     long[] entries = prefetches.take(asked);
     System.arraycopy(entries, 0, window, 0, entries.length);
     readTaken(asked.caller(), entries.length, 0, false, false);
@@ -429,7 +459,7 @@ final class Swapin {
   }
 
   /** A task that has its page by now does not sleep, and so keeps its processor. */
-  void unplugged(SwapFault fault) {
+  private void unplugged(SwapFault fault) {
     slots.trace().step(fault.task(), Hop.UNPLUGGED);
     waitForTarget(fault, 0, false);
   }
@@ -555,7 +585,7 @@ final class Swapin {
     }
   }
 
-  void awaitReads(AwaitReads asked) {
+  private void awaitReads(AwaitReads asked) {
     boolean any =
         plugs
             .entries()

@@ -1,5 +1,7 @@
 package io.faultline.actors.swap;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.swap.SwapCache.Backing;
 import io.faultline.actors.swap.SwapCache.Surroundings;
@@ -8,6 +10,8 @@ import io.faultline.protocol.SwapCacheMessage.BeginZramRequests;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.SwapCacheMessage.ZramRequestDue;
+import io.faultline.protocol.SwapCacheMessage.ZramWork;
+import io.faultline.protocol.SwapCacheMessage.ZramWorked;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.WorkloadMessage.ZramRequestsFinished;
 import java.util.Map;
@@ -48,27 +52,31 @@ final class ZramPostProcessing {
     }
   }
 
+  void handle(ZramWork message) {
+    if (message instanceof ZramWorked worked) {
+      parts(worked.thread()).requests().worked();
+    } else if (message instanceof ZramRequestDue due) {
+      parts(due.thread()).requests().due(due.request(), due.measured());
+    } else if (message instanceof BeginZramRequests begin) {
+      begin(begin);
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** Null unless the area is on such a device. */
   @Nullable ZramIo io(int area) {
     return ioOfArea[area];
   }
 
-  void begin(BeginZramRequests begin) {
+  private void begin(BeginZramRequests begin) {
     waiting = begin.replyTo();
     byThread.values().forEach(parts -> parts.requests().schedule(begin.measured()));
     tellIfFinished();
   }
 
-  void due(ZramRequestDue due) {
-    parts(due.thread()).requests().due(due.request(), due.measured());
-  }
-
   void dispatched(int thread) {
     work(thread, ZramRequests::work);
-  }
-
-  void worked(int thread) {
-    parts(thread).requests().worked();
   }
 
   void writeCompleted(WriteCompleted written) {

@@ -1,5 +1,7 @@
 package io.faultline.actors.swap;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.config.KernelRule;
@@ -9,7 +11,13 @@ import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeWriteback;
 import io.faultline.protocol.MemoryMessage.WritebackBegan;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.DropWritten;
+import io.faultline.protocol.SwapCacheMessage.ShrinkEnded;
+import io.faultline.protocol.SwapCacheMessage.WalkEnded;
 import io.faultline.protocol.SwapCacheMessage.WriteBack;
+import io.faultline.protocol.SwapCacheMessage.WriteBackRechecked;
+import io.faultline.protocol.SwapCacheMessage.WritebackBatchesExpired;
+import io.faultline.protocol.SwapCacheMessage.Writebacks;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.ZswapMessage;
@@ -29,7 +37,7 @@ final class ZswapWriteback {
   private final SwapCharges charges;
   private final SlotReferences references;
   private final PageLock lock;
-  final WritebackBatches batches;
+  private final WritebackBatches batches;
   private final Swapin swapin;
   private final ActorRef<MemoryMessage> memory;
   private final VirtualClock clock;
@@ -59,13 +67,31 @@ final class ZswapWriteback {
     this.self = self;
   }
 
+  void handle(Writebacks message) {
+    if (message instanceof WriteBack asked) {
+      begin(asked, true);
+    } else if (message instanceof WriteBackRechecked rechecked) {
+      begin(rechecked.asked(), rechecked.same());
+    } else if (message instanceof WalkEnded ended) {
+      batches.submit(ended.thread());
+    } else if (message instanceof ShrinkEnded ended) {
+      ended.replyTo().tell(ended.reply());
+    } else if (message instanceof WritebackBatchesExpired) {
+      batches.expired();
+    } else if (message instanceof DropWritten written) {
+      drop(written.frame(), written.evictionAge());
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /**
    * {@code zswap_writeback_entry}: the page enters the swap cache, unless it is there.
    *
    * @param same whether zswap still has the entry that it chose. Messages keep their order, so the
    *     slot cannot get another entry between zswap's check and this call.
    */
-  void begin(WriteBack asked, boolean same) {
+  private void begin(WriteBack asked, boolean same) {
     long entry = asked.entry();
     if (slots.free(entry) || slots.cached(entry) || !same) {
       tellZswap(new NotWrittenBack(asked.writeback(), slots.cached(entry)));
@@ -127,7 +153,7 @@ final class ZswapWriteback {
   }
 
   /** {@code swap_writeback_dropbehind_folio}. */
-  void drop(int frame, int evictionAge) {
+  private void drop(int frame, int evictionAge) {
     long entry = slots.frames().entry(frame);
     if (entry != SwapEntry.NONE && slots.isDroppable(entry)) {
       slots.evictedAt(entry, evictionAge);
