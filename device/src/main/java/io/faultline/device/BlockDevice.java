@@ -5,17 +5,22 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.BlockDeviceMessage.Read;
+import io.faultline.protocol.BlockDeviceMessage.ReadBacking;
 import io.faultline.protocol.BlockDeviceMessage.Served;
 import io.faultline.protocol.BlockDeviceMessage.SetReadTime;
 import io.faultline.protocol.BlockDeviceMessage.Unplug;
 import io.faultline.protocol.BlockDeviceMessage.WatchCongestion;
 import io.faultline.protocol.BlockDeviceMessage.Write;
+import io.faultline.protocol.BlockDeviceMessage.WriteBacking;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.BackingRead;
+import io.faultline.protocol.SwapCacheMessage.BackingWritten;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.Writers;
 import io.faultline.protocol.observation.DriveEvent;
 import io.faultline.protocol.observation.SwapPage;
 import java.util.ArrayDeque;
@@ -86,6 +91,14 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
     } else if (message instanceof BlockDeviceMessage.ReadsPlugged reads) {
       queue.readsPlugged(reads.writer(), reads.requests(), clock.now());
       start();
+    } else if (message instanceof ReadBacking read) {
+      trace(DriveEvent.Read::new, read.pages());
+      queue.submit(read, read.pages(), null, clock.now());
+      start();
+    } else if (message instanceof WriteBacking write) {
+      trace(DriveEvent.Write::new, write.pages());
+      queue.submit(write, write.pages(), new int[write.pages().length], Writers.OTHER, clock.now());
+      start();
     } else if (message instanceof BlockDeviceMessage.DirtyingPaused) {
       queue.dirtyingPaused(clock.now());
     } else if (message instanceof BlockDeviceMessage.Rested) {
@@ -135,6 +148,8 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
     } else if (request.plug() instanceof Write write) {
       trace(DriveEvent.WriteFailed::new, pages);
       write.replyTo().tell(new SwapCacheMessage.WriteFailed(write.requestId(), pages));
+    } else {
+      throw new IllegalStateException("only the I/O of a swap area may fail: " + request.plug());
     }
   }
 
@@ -146,6 +161,14 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
     } else if (request.plug() instanceof Write write) {
       trace(DriveEvent.WriteCompleted::new, pages);
       write.replyTo().tell(new WriteCompleted(write.requestId(), pages));
+    } else if (request.plug() instanceof ReadBacking read) {
+      trace(DriveEvent.ReadCompleted::new, pages);
+      read.replyTo().tell(new BackingRead(read.thread(), pages));
+    } else if (request.plug() instanceof WriteBacking write) {
+      trace(DriveEvent.WriteCompleted::new, pages);
+      write.replyTo().tell(new BackingWritten(write.thread(), pages));
+    } else {
+      throw unhandled(request.plug());
     }
   }
 

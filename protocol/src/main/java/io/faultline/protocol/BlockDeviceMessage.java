@@ -45,6 +45,24 @@ public sealed interface BlockDeviceMessage {
       implements BlockDeviceMessage {}
 
   /**
+   * A zram device reads blocks that it has written back to this drive. They are merged and answered
+   * as for a {@link Read}. Errors are not modeled on such a drive.
+   *
+   * @param thread the thread that makes the requests of the zram device, returned in every reply
+   */
+  record ReadBacking(
+      int thread, int[] pages, ActorRef<? super SwapCacheMessage.BackingRead> replyTo)
+      implements BlockDeviceMessage {}
+
+  /**
+   * Like {@link ReadBacking}, for the blocks that a zram device writes back. They get the tag 0,
+   * because that device keeps the tags of its pages.
+   */
+  record WriteBacking(
+      int thread, int[] pages, ActorRef<? super SwapCacheMessage.BackingWritten> replyTo)
+      implements BlockDeviceMessage {}
+
+  /**
    * The device's own timer for the end of a request's service time.
    *
    * @param tag identifies the request among those in service, as in the kernel's blk-mq

@@ -454,6 +454,12 @@ public sealed interface SwapCacheMessage
   /** The swap cache's own timer for the CPU time that a zram request spends on one page. */
   record ZramWorked(int thread) implements ZramWork {}
 
+  /** A drive has read some or all pages of one {@link BlockDeviceMessage.ReadBacking}. */
+  record BackingRead(int thread, int[] pages) implements ZramWork {}
+
+  /** A drive has written some or all pages of one {@link BlockDeviceMessage.WriteBacking}. */
+  record BackingWritten(int thread, int[] pages) implements ZramWork {}
+
   /** The time spent on the locks of swap areas, and the space that swap uses. */
   sealed interface Accounting extends SwapCacheMessage
       permits SlotsSearched, TimeZap, CountSwap, ShrinkZsmalloc {}

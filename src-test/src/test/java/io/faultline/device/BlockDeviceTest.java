@@ -7,9 +7,13 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.BlockDeviceMessage.Read;
+import io.faultline.protocol.BlockDeviceMessage.ReadBacking;
 import io.faultline.protocol.BlockDeviceMessage.Served;
 import io.faultline.protocol.BlockDeviceMessage.Write;
+import io.faultline.protocol.BlockDeviceMessage.WriteBacking;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.BackingRead;
+import io.faultline.protocol.SwapCacheMessage.BackingWritten;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.VirtualClock;
@@ -133,5 +137,18 @@ class BlockDeviceTest {
     assertThat(queue.statistics().upTo(220).pagesRead()).isEqualTo(2);
     assertThat(queue.statistics().upTo(220).utilisation()).isEqualTo(0.5);
     assertThat(queue.unfinished()).isZero();
+  }
+
+  @Test
+  void theRepliesToAZramDeviceHaveTheirOwnTypesAndNameItsThread() {
+    device.run(new WriteBacking(-5, new int[] {3}, swapCache.getRef()));
+    passToTheNextTimer();
+    device.run(new ReadBacking(-5, new int[] {3}, swapCache.getRef()));
+    passToTheNextTimer();
+
+    assertThat(swapCache.getAllReceived())
+        .hasExactlyElementsOfTypes(BackingWritten.class, BackingRead.class)
+        .usingRecursiveFieldByFieldElementComparator()
+        .containsExactly(new BackingWritten(-5, new int[] {3}), new BackingRead(-5, new int[] {3}));
   }
 }

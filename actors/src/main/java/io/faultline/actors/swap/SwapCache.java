@@ -249,11 +249,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof Charged charged) {
       charged(charged);
     } else if (message instanceof ReadCompleted read) {
-      if (read.requestId() < 0) {
-        zram.readCompleted(read);
-      } else {
-        swapin.readCompleted((int) read.requestId(), read.pages(), read.contents());
-      }
+      swapin.readCompleted((int) read.requestId(), read.pages(), read.contents());
     } else if (message instanceof LookupRun run) {
       lookup(run);
     } else if (message instanceof ReadEntries read) {
@@ -262,11 +258,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof Evict evict) {
       pageout.evict(evict);
     } else if (message instanceof WriteCompleted written) {
-      if (written.requestId() < 0) {
-        zram.writeCompleted(written);
-      } else {
-        pageout.writeCompleted((int) written.requestId(), written.pages());
-      }
+      pageout.writeCompleted((int) written.requestId(), written.pages());
     } else if (message instanceof FreeSlots free) {
       references.freeSlots(free.cpu(), free.entries());
     } else if (message instanceof Loaded loaded) {

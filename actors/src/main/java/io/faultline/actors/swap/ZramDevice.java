@@ -11,8 +11,8 @@ import io.faultline.protocol.VirtualClock;
 /**
  * A zram device with writeback or recompression, and its neighbours.
  *
- * @param thread the number of the thread that makes its requests. It is negative, and so also
- *     serves as the id of its I/O on the drive, which no plug of the swap cache can have
+ * @param thread the number of the thread that makes its requests, which also identifies the device
+ *     in messages
  * @param secondary the algorithm of recompression
  * @param drive the drive of its backing device; without one, the zram device itself
  * @param firstBlock where the backing device begins on that drive, in pages

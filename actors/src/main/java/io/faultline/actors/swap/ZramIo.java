@@ -3,6 +3,7 @@ package io.faultline.actors.swap;
 import akka.actor.typed.ActorRef;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.BlockDeviceMessage.Read;
+import io.faultline.protocol.BlockDeviceMessage.ReadBacking;
 import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.Tracepoints;
@@ -100,7 +101,7 @@ final class ZramIo {
     }
     pool.blocks().read(addresses.length);
     traceDrive(task, addresses, false);
-    zram.drive().tell(new Read(zram.thread(), addresses, self));
+    zram.drive().tell(new ReadBacking(zram.thread(), addresses, self));
   }
 
   private int[] pagesOf(Read read, boolean writtenBack) {

@@ -6,9 +6,9 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.swap.SwapCache.Backing;
 import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.BackingRead;
+import io.faultline.protocol.SwapCacheMessage.BackingWritten;
 import io.faultline.protocol.SwapCacheMessage.BeginZramRequests;
-import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
-import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.SwapCacheMessage.ZramRequestDue;
 import io.faultline.protocol.SwapCacheMessage.ZramWork;
 import io.faultline.protocol.SwapCacheMessage.ZramWorked;
@@ -55,6 +55,10 @@ final class ZramPostProcessing {
   void handle(ZramWork message) {
     if (message instanceof ZramWorked worked) {
       parts(worked.thread()).requests().worked();
+    } else if (message instanceof BackingWritten written) {
+      work(written.thread(), requests -> requests.writeCompleted(written.pages()));
+    } else if (message instanceof BackingRead read) {
+      parts(read.thread()).io().readCompleted(read.pages());
     } else if (message instanceof ZramRequestDue due) {
       parts(due.thread()).requests().due(due.request(), due.measured());
     } else if (message instanceof BeginZramRequests begin) {
@@ -77,14 +81,6 @@ final class ZramPostProcessing {
 
   void dispatched(int thread) {
     work(thread, ZramRequests::work);
-  }
-
-  void writeCompleted(WriteCompleted written) {
-    work((int) written.requestId(), requests -> requests.writeCompleted(written.pages()));
-  }
-
-  void readCompleted(ReadCompleted read) {
-    parts((int) read.requestId()).io().readCompleted(read.pages());
   }
 
   /** Takes a step that may change the size of the pool or finish a request. */

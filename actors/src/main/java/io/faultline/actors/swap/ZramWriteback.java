@@ -5,9 +5,8 @@ import io.faultline.actors.work.Work;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ZramRequestSpec.Pages;
 import io.faultline.protocol.BlockDeviceMessage.SetReadTime;
-import io.faultline.protocol.BlockDeviceMessage.Write;
+import io.faultline.protocol.BlockDeviceMessage.WriteBacking;
 import io.faultline.protocol.SwapCacheMessage;
-import io.faultline.protocol.Writers;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -19,9 +18,6 @@ import java.util.Objects;
  * <p>Source: {@code writeback_store} 6.1.195 and 6.12.122, {@code zram_writeback_slots} 7.3 [V].
  */
 final class ZramWriteback {
-
-  /** The zram device keeps the content tags of its pages. */
-  private static final int[] NO_TAG = {0};
 
   private final ZramDevice zram;
   private final ZramPool pool;
@@ -62,7 +58,7 @@ final class ZramWriteback {
   /** Submits the write that was prepared. */
   void submit() {
     int[] address = {zram.firstBlock() + prepared};
-    zram.drive().tell(new Write(zram.thread(), address, NO_TAG, Writers.OTHER, self));
+    zram.drive().tell(new WriteBacking(zram.thread(), address, self));
   }
 
   /** Whether the thread can do nothing until a write completes. */
