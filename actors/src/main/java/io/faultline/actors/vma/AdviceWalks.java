@@ -61,7 +61,7 @@ record AdviceWalks(VmaState state, Vma.Surroundings outside) {
       int page = run.pages()[next];
       if (!state.object() && table.none(page)) {
         state.vmstat().count(VmstatItem.PGFAULT);
-        state.fault(run.task()).note(TaskMessage.Served.MINOR, 0);
+        state.thread(run.task()).note(TaskMessage.Served.MINOR, 0);
         outside.work().add(Work.FAULT_ENTRY);
       } else if (!table.present(page) && !table.mapsZeroPage(page)) {
         break;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the faults of a task that reads its way through a window. While nothing else happens in
  * the machine, its next pages are looked up in one message. Each is a fault all the same, and costs
- * and counts what it does in {@link HandleMmFault}.
+ * and counts what it does in {@link DoSwapPage}.
  */
 final class HitsInARow {
 
@@ -46,7 +46,7 @@ final class HitsInARow {
   }
 
   /** A load from swap is about to be mapped: the faults that follow in this turn may be a row. */
-  void begin(FaultInProgress fault) {
+  void begin(TaskFault fault) {
     if (most > 1 && fault.loadsNext(1)) {
       quietUntil = clock.now() + clock.quietNanos();
     }
@@ -63,7 +63,7 @@ final class HitsInARow {
    *
    * @param at virtual time at which the fault looks its page up
    */
-  long @Nullable [] entries(FaultInProgress fault, long at) {
+  long @Nullable [] entries(TaskFault fault, long at) {
     if (quietUntil <= at) {
       return null;
     }
@@ -72,7 +72,7 @@ final class HitsInARow {
     for (long time = at; count < most && time < quietUntil; count++) {
       int next = first + count + 1;
       long owed = work.forecast(count, time, work.estimate(Work.MAP));
-      boolean goesOn = owed < Math.min(runQuantumNanos, fault.sliceEnd() - time);
+      boolean goesOn = owed < Math.min(runQuantumNanos, fault.thread().sliceEnd() - time);
       if (!goesOn || !fault.loadsNext(count + 1) || !table.swapped(next) || table.inFault(next)) {
         break;
       }
@@ -93,7 +93,7 @@ final class HitsInARow {
    *
    * @return nanoseconds from now until that access enters the fault handler
    */
-  long map(FaultInProgress fault, FoundRun found) {
+  long map(TaskFault fault, FoundRun found) {
     int first = fault.page();
     int[] frames = found.frames();
     long[] times = new long[frames.length];
@@ -103,7 +103,7 @@ final class HitsInARow {
       table.mapSwappedIn(first + i, frames[i], true, found.contents()[i], false);
       at += work.add(Work.MAP).settle(at);
       state.served(fault, 1, Served.SWAP_CACHE, at);
-      fault.goOnToNext(Served.SWAP_CACHE, at);
+      fault.goOnToNext(Served.SWAP_CACHE, at - fault.thread().accessedAt());
       at += work.add(Work.FAULT_ENTRY).settleExactly();
     }
     table.leaveFault(first);

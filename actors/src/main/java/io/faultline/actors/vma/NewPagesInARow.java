@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the faults of a task that goes through untouched pages in their order. While nothing else
  * happens in the machine, their frames are asked for in one message. Each is a fault all the same,
- * and costs and counts what it does in {@link HandleMmFault}.
+ * and costs and counts what it does in {@link DoAnonymousPage}.
  */
 final class NewPagesInARow {
 
@@ -36,12 +36,12 @@ final class NewPagesInARow {
   }
 
   /** Extends the charge of a fault to the faults after it. Returns null if none can join it. */
-  @Nullable ChargeRun extend(FaultInProgress fault, Charge charge) {
-    if (state.object() || hasFolios || fault.hasDeferred() || !fault.goesOnTo(1)) {
+  @Nullable ChargeRun extend(TaskFault fault, Charge charge) {
+    if (state.object() || hasFolios || fault.thread().hasDeferred() || !fault.goesOnTo(1)) {
       return null;
     }
     long now = clock.now();
-    long until = Math.min(now + clock.quietNanos(), fault.sliceEnd());
+    long until = Math.min(now + clock.quietNanos(), fault.thread().sliceEnd());
     until = Math.min(until, work.forecastHoldsUntil(now));
     long each = work.estimate(Work.COPY) + work.estimate(Work.MAP);
     int count = 0;
@@ -61,16 +61,23 @@ final class NewPagesInARow {
         : new ChargeRun(charge, state.vma(), fault.page(), Arrays.copyOf(gaps, count), until);
   }
 
-  /** Maps all frames but the last, and leaves the task in the fault that waits for that one. */
-  void map(FaultInProgress fault, int[] frames) {
+  /**
+   * Maps all frames but the last, and leaves the task in the fault that waits for that one.
+   *
+   * @return nanoseconds from the first access to the last
+   */
+  long map(TaskFault fault, int[] frames) {
     table.leaveFault(fault.page());
+    long total = 0;
     for (int i = 0; i < frames.length - 1; i++) {
       table.mapNew(fault.page(), frames[i], fault.write());
       long nanos = work.add(Work.COPY).add(Work.MAP).settle(clock.now());
       nanos += work.add(Work.FAULT_ENTRY).settleExactly();
-      state.served(fault, 1, Served.MINOR, fault.accessedAt() + nanos);
-      fault.goOnToNewPage(nanos);
+      state.served(fault, 1, Served.MINOR, fault.thread().accessedAt() + nanos);
+      fault.goOnToNext(Served.MINOR, nanos);
+      total += nanos;
     }
     state.vmstat().count(VmstatItem.PGFAULT, frames.length - 1);
+    return total;
   }
 }

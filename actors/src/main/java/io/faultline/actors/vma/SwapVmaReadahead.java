@@ -43,7 +43,7 @@ final class SwapVmaReadahead {
 
   /** Counts a fault that found its page in the swap cache, if the VMA decides its own windows. */
   void noteHit(SwapFault fault, boolean flagged, int provider) {
-    if (decides && (!fault.unuse() || countsHit(state.fault(fault.task()).walk()))) {
+    if (decides && (!fault.unuse() || state.unuseFault(fault.task()).walk().rules.countsHit())) {
       state.updateReadahead(fault.page(), fault.task(), flagged);
       observed.hit(fault, flagged, provider, clock.now());
     }
@@ -68,10 +68,6 @@ final class SwapVmaReadahead {
         observed.moved(state.word(page, task), task);
       }
     }
-  }
-
-  private static boolean countsHit(@Nullable UnuseWalk walk) {
-    return walk == null || walk.rules.countsHit();
   }
 
   /** Decides the window of a miss from the VMA's own readahead word. */

@@ -1,7 +1,6 @@
 package io.faultline.actors.vma;
 
 import akka.actor.typed.ActorRef;
-import io.faultline.actors.vma.FaultInProgress.SwappedIn;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.protocol.MemoryMessage;
@@ -18,7 +17,6 @@ import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Unuse;
 import io.faultline.protocol.VmaMessage.UnuseSlot;
 import java.util.Arrays;
-import java.util.Objects;
 
 /** Brings in the pages of one VMA for swapoff ({@code unuse_vma}, mm/swapfile.c). */
 final class UnuseVma {
@@ -40,16 +38,18 @@ final class UnuseVma {
   private final VmaState state;
   private final PageTable table;
   private final VmaFaults faults;
+  private final ZapPteRange zapping;
   private final WorkAccount work;
   private final double lockScale;
   private final VirtualClock clock;
   private final ActorRef<SwapCacheMessage> swapCache;
   private final ActorRef<MemoryMessage> memory;
 
-  UnuseVma(VmaState state, VmaFaults faults, Vma.Surroundings outside) {
-    this.state = state;
+  UnuseVma(VmaFaults faults, ZapPteRange zapping, Vma.Surroundings outside) {
+    this.state = faults.state();
     this.table = state.table();
     this.faults = faults;
+    this.zapping = zapping;
     this.work = outside.work();
     this.lockScale = outside.lockScale();
     this.clock = outside.clock();
@@ -59,24 +59,24 @@ final class UnuseVma {
 
   /** {@code unuse_vma}. */
   void unuse(Unuse unuse) {
-    FaultInProgress fault = state.fault(unuse.task());
-    fault.runsOn(unuse.cpu(), unuse.sliceEnd());
+    VmaThread thread = state.thread(unuse.task());
+    thread.runsOn(unuse.cpu(), unuse.sliceEnd());
     UnuseRules rules = state.object() ? SHMEM_UNUSE : unuse.rules();
-    unuseNext(fault, new UnuseWalk(unuse.area(), unuse.from(), rules, unuse.replyTo()), 0);
+    unuseNext(thread, new UnuseWalk(unuse.area(), unuse.from(), rules, unuse.replyTo()), 0);
   }
 
   /**
    * Goes on to the next page that is on the area. A page in a fault is left to its fault; if it
    * stays on swap, another walk finds it.
    */
-  private void unuseNext(FaultInProgress fault, UnuseWalk walk, long owedNanos) {
-    if (clock.now() + owedNanos >= fault.sliceEnd()) {
-      walk.report(Progress.SLICE_USED, owedNanos, fault);
+  private void unuseNext(VmaThread thread, UnuseWalk walk, long owedNanos) {
+    if (clock.now() + owedNanos >= thread.sliceEnd()) {
+      walk.report(Progress.SLICE_USED, owedNanos, thread);
       return;
     }
     int sibling = walk.slot() == SwapEntry.NONE ? NOWHERE : pageOnSlot(walk.slot());
     if (sibling != NOWHERE && toUnuse(sibling, walk.area)) {
-      unuse(fault, walk, sibling, owedNanos);
+      unuse(thread, walk, sibling, owedNanos);
       return;
     }
     int page = walk.next();
@@ -86,11 +86,11 @@ final class UnuseVma {
     long owed = owedNanos + work.add(Work.PTE_SCAN, page - walk.next()).settleExactly();
     if (page < table.pages()) {
       walk.visitedUpTo(page + 1);
-      unuse(fault, walk, page, owed);
+      unuse(thread, walk, page, owed);
     } else {
       walk.visitedUpTo(page);
-      freeSlotsOfMappedPages(walk.area, fault.cpu());
-      walk.report(Progress.DONE, owed, fault);
+      freeSlotsOfMappedPages(walk.area, thread.cpu());
+      walk.report(Progress.DONE, owed, thread);
     }
   }
 
@@ -98,9 +98,10 @@ final class UnuseVma {
     return table.swapped(page) && SwapEntry.area(table.entry(page)) == area && !table.inFault(page);
   }
 
-  private void unuse(FaultInProgress fault, UnuseWalk walk, int page, long owedNanos) {
-    fault.begin(walk, page);
-    faults.hold(fault);
+  private void unuse(VmaThread thread, UnuseWalk walk, int page, long owedNanos) {
+    UnuseFault fault = new UnuseFault(this, thread, walk, page);
+    thread.begin(fault);
+    table.enterFault(page);
     SwapFault wanted = faults.swapFault(fault);
     long nanos =
         owedNanos + (walk.rules.lookup() ? work.add(Work.SWAPOFF_LOOKUP).settleExactly() : 0);
@@ -108,43 +109,45 @@ final class UnuseVma {
   }
 
   /** Maps the page that the walk waited for and continues the walk. */
-  void unused(FaultInProgress fault, UnuseWalk walk, SwappedIn swappedIn, long owedNanos) {
-    unusePte(fault, walk, swappedIn);
-    unuseNext(fault, walk, owedNanos);
+  void unused(UnuseFault fault, SwappedIn swappedIn) {
+    long owedNanos = work.add(Work.MAP).settle(clock.now());
+    unusePte(fault, swappedIn);
+    unuseNext(fault.thread(), fault.walk(), owedNanos);
+    zapping.goOn();
   }
 
   /** Continues the walk after a page that could not be read. */
-  void skip(FaultInProgress fault, UnuseWalk walk) {
-    fault.end();
-    unuseNext(fault, walk, 0);
+  void skip(UnuseFault fault) {
+    fault.thread().endFault();
+    unuseNext(fault.thread(), fault.walk(), 0);
   }
 
   /** {@code unuse_pte}. */
-  private void unusePte(FaultInProgress fault, UnuseWalk walk, SwappedIn swappedIn) {
+  private void unusePte(UnuseFault fault, SwappedIn swappedIn) {
     int page = fault.page();
     table.mapUnused(page, swappedIn.frame(), swappedIn.slotKept(), swappedIn.content());
     table.leaveFault(page);
     memory.tell(new Mapped(swappedIn.frame(), state.vma(), page, true, false));
-    walk.mapped();
-    fault.end();
+    fault.walk().mapped();
+    fault.thread().endFault();
     faults.wakeFollowers(fault);
   }
 
   /** The group has no room for a page whose slot is gone: maps it uncharged and ends the walk. */
-  void unusedInVain(FaultInProgress fault, SwappedIn swappedIn) {
-    UnuseWalk walk = Objects.requireNonNull(fault.walk());
-    unusePte(fault, walk, swappedIn);
-    walk.report(Progress.NO_MEMORY, 0, fault);
+  void unusedInVain(UnuseFault fault, SwappedIn swappedIn) {
+    unusePte(fault, swappedIn);
+    fault.walk().report(Progress.NO_MEMORY, 0, fault.thread());
+    zapping.goOn();
   }
 
   /** Ends the walk: there is no memory for its present page. */
   void noMemory(SwapFault swapFault) {
-    FaultInProgress fault = state.fault(swapFault.task());
-    UnuseWalk walk = Objects.requireNonNull(fault.walk());
+    UnuseFault fault = state.unuseFault(swapFault.task());
     table.leaveFault(fault.page());
-    fault.end();
+    fault.thread().endFault();
     faults.wakeFollowers(fault);
-    walk.report(Progress.NO_MEMORY, 0, fault);
+    fault.walk().report(Progress.NO_MEMORY, 0, fault.thread());
+    zapping.goOn();
   }
 
   /**
@@ -176,15 +179,15 @@ final class UnuseVma {
   void unuseSlot(UnuseSlot unuse) {
     int area = SwapEntry.area(unuse.entry());
     int page = pageOnSlot(unuse.entry());
-    FaultInProgress fault = state.fault(unuse.task());
-    fault.runsOn(unuse.cpu(), unuse.sliceEnd());
+    VmaThread thread = state.thread(unuse.task());
+    thread.runsOn(unuse.cpu(), unuse.sliceEnd());
     int searched = page != NOWHERE ? page + 1 : table.pages();
     UnuseWalk walk = UnuseWalk.forSlot(unuse.entry(), table.pages(), ONE_PAGE, unuse.replyTo());
     // A scaled machine searches the real one's page tables, so that the search keeps its share.
     long lines = (long) Math.ceil(searched * lockScale / PTES_PER_LINE);
     long owed = work.add(Work.PTE_SCAN, lines).settleExactly();
     if (page != NOWHERE && toUnuse(page, area)) {
-      unuse(fault, walk, page, owed);
+      unuse(thread, walk, page, owed);
       return;
     } else if (page != NOWHERE
         && table.present(page)
@@ -194,7 +197,7 @@ final class UnuseVma {
       swapCache.tell(new FreeSlots(unuse.cpu(), new long[] {unuse.entry()}));
       walk.mapped();
     }
-    walk.report(Progress.DONE, owed, fault);
+    walk.report(Progress.DONE, owed, thread);
   }
 
   /** Finds a page that is on a slot or backed by it, and prefers one that must be brought in. */

@@ -58,8 +58,8 @@ final class UnuseWalk {
     mapped++;
   }
 
-  /** Tells swapoff how far the walk came; {@code fault} knows the processor. */
-  void report(Progress progress, long owedNanos, FaultInProgress fault) {
-    replyTo.tell(new Unused(progress, mapped, next, owedNanos, fault.cpu(), fault.sliceEnd()));
+  /** Tells swapoff how far the walk came; {@code thread} knows the processor. */
+  void report(Progress progress, long owedNanos, VmaThread thread) {
+    replyTo.tell(new Unused(progress, mapped, next, owedNanos, thread.cpu(), thread.sliceEnd()));
   }
 }

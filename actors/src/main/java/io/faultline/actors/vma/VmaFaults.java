@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Wake;
 import io.faultline.protocol.FaultStep.Hop;
+import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.PageReady;
@@ -14,28 +15,30 @@ import org.jspecify.annotations.Nullable;
 /** What a task's fault and a page that swapoff brings in have in common: they lock the page. */
 record VmaFaults(VmaState state, ActorRef<VmaMessage> self, ActorRef<CpusMessage> cpus) {
 
-  /** Makes other faults on the page wait for this one. */
-  void hold(FaultInProgress fault) {
-    state.table().enterFault(fault.page());
-    fault.holdPage();
-  }
-
-  /** Also holds the other ptes of a folio around the fault's page that no other fault holds. */
-  int[] holdFolio(FaultInProgress fault, int pages) {
+  /** Holds the ptes of a folio around a page that no fault holds yet, and returns them. */
+  int[] holdFolio(int faulting, int pages) {
     PageTable table = state.table();
-    int first = table.firstOfFolio(fault.page(), pages);
+    int first = table.firstOfFolio(faulting, pages);
     int[] others =
         IntStream.range(first, first + pages).filter(page -> !table.inFault(page)).toArray();
     Arrays.stream(others).forEach(table::enterFault);
-    fault.holdFolio(others);
     return others;
   }
 
-  /** Lets go of those ptes, and returns them. */
-  int[] leaveFolio(FaultInProgress fault) {
-    int[] others = fault.takeFolio();
+  /** Lets go of those ptes. */
+  void leaveFolio(int[] others) {
     Arrays.stream(others).forEach(state.table()::leaveFault);
-    return others;
+  }
+
+  /** The request for so many new pages for a fault. */
+  Charge charge(TaskFault fault, int pages) {
+    return Charge.ofTask(
+        fault.task(),
+        state.payers(pages),
+        state.newPages(pages),
+        fault.cpu(),
+        state.recency().inFaultOf(fault.task()),
+        self);
   }
 
   /** The fault as the swap cache gets it and returns it. */
@@ -46,7 +49,7 @@ record VmaFaults(VmaState state, ActorRef<VmaMessage> self, ActorRef<CpusMessage
         state.vma(),
         fault.page(),
         state.table().entry(fault.page()),
-        fault.cause(state.object()),
+        fault.cause(),
         state.recency().inFaultOf(fault.task()),
         self);
   }
@@ -58,7 +61,7 @@ record VmaFaults(VmaState state, ActorRef<VmaMessage> self, ActorRef<CpusMessage
 
   /** With the frame {@link VmaMessage#UNREADABLE}, their faults fail too. */
   void wakeFollowers(FaultInProgress fault, int frame) {
-    for (@Nullable FaultInProgress follower = fault.takeFollower();
+    for (@Nullable TaskFault follower = fault.takeFollower();
         follower != null;
         follower = fault.takeFollower()) {
       state.trace().step(follower.task(), Hop.WAKE);

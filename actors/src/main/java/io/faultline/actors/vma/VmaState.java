@@ -33,10 +33,10 @@ public final class VmaState implements ReadaheadObserver.States {
   private final PageTable table;
 
   /** By task, in blocks of them that are there where one has taken a fault here. */
-  private final Blocks<@Nullable FaultInProgress[]> faults = new Blocks<>();
+  private final Blocks<@Nullable VmaThread[]> threads = new Blocks<>();
 
   /** The same in one, without gaps. */
-  private final List<FaultInProgress> allFaults = new ArrayList<>();
+  private final List<VmaThread> allThreads = new ArrayList<>();
 
   private final ReadaheadObserver observed;
   private final long firstVirtualPage;
@@ -164,12 +164,12 @@ public final class VmaState implements ReadaheadObserver.States {
   }
 
   /** Tells observers that a task's access faults. */
-  void faulted(FaultInProgress fault) {
+  void faulted(TaskFault fault) {
     Tracepoints trace = trace();
     if (trace.isOn()) {
       trace.emit(
           new VmaEvent.Fault(
-              trace.time(fault.accessedAt()),
+              trace.time(fault.thread().accessedAt()),
               trace.actor(),
               trace.task(fault.task()),
               name,
@@ -179,13 +179,13 @@ public final class VmaState implements ReadaheadObserver.States {
   }
 
   /** Tells observers that the fault of a task ends at a virtual time. */
-  void served(FaultInProgress fault, int faults, Served served, long at) {
+  void served(TaskFault fault, int faults, Served served, long at) {
     Tracepoints trace = trace();
     if (trace.isOn(Topic.SPANS)) {
       trace.emit(
           Topic.SPANS,
           new Span.Fault(
-              trace.time(fault.accessedAt()),
+              trace.time(fault.thread().accessedAt()),
               trace.time(at),
               trace.actor(),
               fault.task(),
@@ -203,6 +203,21 @@ public final class VmaState implements ReadaheadObserver.States {
               name,
               table.firstPte(fault.page()),
               served == Served.MAJOR));
+    }
+  }
+
+  /** Tells observers that a fault fails with an error or a signal. */
+  void failed(TaskFault fault, String error) {
+    Tracepoints trace = trace();
+    if (trace.isOn()) {
+      trace.emit(
+          new VmaEvent.Failed(
+              trace.now(),
+              trace.actor(),
+              trace.task(fault.task()),
+              name,
+              table.firstPte(fault.page()),
+              error));
     }
   }
 
@@ -281,38 +296,44 @@ public final class VmaState implements ReadaheadObserver.States {
   /** Page that a task waits for in a fault on this VMA; -1 if it is in none. */
   public int pageInFault(int task) {
     FaultInProgress fault = faultOf(task);
-    return fault != null && fault.inProgress() ? fault.page() : -1;
+    return fault == null ? -1 : fault.page();
   }
 
   /** What a task's fault waits for, such as "a frame from memory"; null if it is in none. */
   public @Nullable String awaitedBy(int task) {
     FaultInProgress fault = faultOf(task);
-    return fault != null && fault.inProgress() ? fault.awaited() : null;
+    return fault == null ? null : fault.state().awaited();
   }
 
   /** Whether a task needs its page for {@code read()}. */
   public boolean isInRead(int task) {
     FaultInProgress fault = faultOf(task);
-    return fault != null && fault.file() && !fault.write();
+    return fault != null && fault.isRead();
   }
 
   /** Whether a task sleeps behind another task's fault on the same page. */
   public boolean waitsForOtherFault(int task) {
-    return fault(task).following();
+    FaultInProgress fault = faultOf(task);
+    return fault != null && fault.state() instanceof FaultState.Following;
   }
 
   /** Virtual time of the access that a task's fault is for. */
   public long accessedAt(int task) {
-    return fault(task).accessedAt();
+    return thread(task).accessedAt();
   }
 
   /** Whether any task waits for a page in a fault on this VMA. */
   public boolean anyFault() {
-    return allFaults.stream().anyMatch(fault -> fault.inProgress() && fault.page() >= 0);
+    return allThreads.stream().anyMatch(thread -> thread.fault() != null);
   }
 
   private @Nullable FaultInProgress faultOf(int task) {
-    @Nullable FaultInProgress[] block = faults.of(task);
+    VmaThread thread = threadOf(task);
+    return thread == null ? null : thread.fault();
+  }
+
+  private @Nullable VmaThread threadOf(int task) {
+    @Nullable VmaThread[] block = threads.of(task);
     return block == null ? null : block[task & (Blocks.SIZE - 1)];
   }
 
@@ -342,14 +363,14 @@ public final class VmaState implements ReadaheadObserver.States {
 
   /** How long a task waited for memory in faults on new pages. */
   public long newPageMemoryNanos(int task) {
-    FaultInProgress fault = faultOf(task);
-    return fault == null ? 0 : fault.newPageMemoryNanos();
+    VmaThread thread = threadOf(task);
+    return thread == null ? 0 : thread.newPageMemoryNanos();
   }
 
   /** How long it waited for the memory of pages that were swapped in. */
   public long swappedInMemoryNanos(int task) {
-    FaultInProgress fault = faultOf(task);
-    return fault == null ? 0 : fault.swappedInMemoryNanos();
+    VmaThread thread = threadOf(task);
+    return thread == null ? 0 : thread.swappedInMemoryNanos();
   }
 
   /** Which page is on which slot of an area that swapoff empties. */
@@ -379,32 +400,52 @@ public final class VmaState implements ReadaheadObserver.States {
     }
   }
 
-  /** The fault that a task is in or may come to be in. */
-  FaultInProgress fault(int task) {
-    FaultInProgress fault = faultOf(task);
-    return fault == null ? firstFault(task) : fault;
+  /** What the VMA knows of a task or a swapoff. */
+  VmaThread thread(int task) {
+    VmaThread thread = threadOf(task);
+    return thread == null ? addThread(task) : thread;
   }
 
-  private FaultInProgress firstFault(int task) {
-    FaultInProgress fault = new FaultInProgress(task);
-    int place = allFaults.size();
-    while (place > 0 && allFaults.get(place - 1).task() > task) {
+  private VmaThread addThread(int task) {
+    VmaThread thread = new VmaThread(task);
+    int place = allThreads.size();
+    while (place > 0 && allThreads.get(place - 1).task() > task) {
       place--;
     }
-    allFaults.add(place, fault);
-    @Nullable FaultInProgress[] block = faults.of(task);
+    allThreads.add(place, thread);
+    @Nullable VmaThread[] block = threads.of(task);
     if (block == null) {
-      block = new FaultInProgress[Blocks.SIZE];
-      faults.put(task, block);
+      block = new VmaThread[Blocks.SIZE];
+      threads.put(task, block);
     }
-    block[task & (Blocks.SIZE - 1)] = fault;
+    block[task & (Blocks.SIZE - 1)] = thread;
+    return thread;
+  }
+
+  /** The fault that a task or a swapoff is in; throws an exception if there is none. */
+  FaultInProgress fault(int task) {
+    FaultInProgress fault = faultOf(task);
+    if (fault == null) {
+      throw new IllegalStateException("task " + task + " is not in a fault");
+    }
     return fault;
+  }
+
+  /** The same for a message that only a task can cause. */
+  TaskFault taskFault(int task) {
+    return (TaskFault) fault(task);
+  }
+
+  /** The same for a message that only a swapoff can cause. */
+  UnuseFault unuseFault(int task) {
+    return (UnuseFault) fault(task);
   }
 
   /** The fault that is in progress on a page. */
   FaultInProgress faultOn(int page) {
-    for (FaultInProgress fault : allFaults) {
-      if (fault.holds(page)) {
+    for (VmaThread thread : allThreads) {
+      FaultInProgress fault = thread.fault();
+      if (fault != null && fault.holds(page)) {
         return fault;
       }
     }
