@@ -333,6 +333,35 @@ class VmaTest {
   }
 
   @Test
+  void aFaultOnSwapAndTheOneBehindItSayWhatTheyWaitFor() {
+    ActorRef<VmaMessage> vma = swappedOut();
+    scene.tell(vma, read(0));
+    SwapFault fault = lookup();
+    scene.tell(vma, byTheOther(0, false));
+    scene.runUntilIdle();
+
+    assertThat(state.awaitedBy(0)).isEqualTo("the lookup or the read of its page");
+    assertThat(state.awaitedBy(1)).isEqualTo("the end of another fault on its page");
+
+    scene.tell(vma, found(fault, true));
+
+    assertThat(state.awaitedBy(0)).isNull();
+    assertThat(state.pageInFault(0)).isEqualTo(-1);
+  }
+
+  @Test
+  void aFaultOnANewPageSaysThatItWaitsForAFrame() {
+    ActorRef<VmaMessage> vma = vma(false);
+    assertThat(state.awaitedBy(0)).isNull();
+
+    scene.tell(vma, write(4));
+    scene.runUntilIdle();
+
+    assertThat(state.awaitedBy(0)).isEqualTo("a frame from memory");
+    assertThat(state.pageInFault(0)).isEqualTo(4);
+  }
+
+  @Test
   void theFirstTouchOfAPageTakesANewFrame() {
     ActorRef<VmaMessage> vma = vma(false);
     scene.tell(vma, write(4));
