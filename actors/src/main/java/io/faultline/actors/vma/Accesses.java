@@ -1,5 +1,7 @@
 package io.faultline.actors.vma;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.protocol.FaultStep.Hop;
@@ -42,6 +44,19 @@ final class Accesses {
     this.parts = faults.parts(this);
   }
 
+  /** Handles the messages of its group that {@link Vma} does not test for first. */
+  void handle(VmaMessage.Runs message) {
+    if (message instanceof VmaMessage.EndRun end) {
+      state.thread(end.task()).preempt(end.sliceEnd(), clock.now());
+    } else if (message instanceof VmaMessage.PopulateRead advice) {
+      populateRead(advice.run());
+    } else if (message instanceof VmaMessage.PopulateReturns end) {
+      outside.memory().tell(new MemoryMessage.ReturnToUser(end.call()));
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /**
    * Begins a run.
    *
@@ -58,7 +73,7 @@ final class Accesses {
   }
 
   /** Begins a run of {@code MADV_POPULATE_READ}, which ends with its first fault. */
-  void populateRead(Touch touch) {
+  private void populateRead(Touch touch) {
     VmaThread thread = state.thread(touch.task());
     thread.runsOn(touch.cpu(), touch.sliceEnd());
     trace.step(touch.task(), Hop.TOUCH, touch.to() - touch.from(), false);

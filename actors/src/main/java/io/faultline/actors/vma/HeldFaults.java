@@ -1,5 +1,7 @@
 package io.faultline.actors.vma;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.vma.FaultState.Overtakable;
@@ -31,8 +33,20 @@ final class HeldFaults {
     this.swapCache = outside.swapCache();
   }
 
+  void handle(VmaMessage.HeldTasks message) {
+    if (message instanceof VmaMessage.FaultPreempted preempted) {
+      preempted(preempted.task());
+    } else if (message instanceof VmaMessage.RetryFault retry) {
+      retry(retry);
+    } else if (message instanceof VmaMessage.CheckPte check) {
+      checkPte(check);
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** A task is held before it has locked a page. Faults that wait behind it go ahead. */
-  void preempted(int task) {
+  private void preempted(int task) {
     TaskFault fault = state.taskFault(task);
     table.leaveFault(fault.page());
     letPageGo(fault);
@@ -46,7 +60,7 @@ final class HeldFaults {
   }
 
   /** A task that was held before its lookup continues. */
-  void retry(VmaMessage.RetryFault retry) {
+  private void retry(VmaMessage.RetryFault retry) {
     TaskFault fault = state.taskFault(retry.task());
     if (!retry.counted()) {
       fault.contends(false); // It was held before it asked for a lock.
@@ -70,7 +84,7 @@ final class HeldFaults {
   }
 
   /** {@code pte_same} for a task that was held after its miss. */
-  void checkPte(VmaMessage.CheckPte check) {
+  private void checkPte(VmaMessage.CheckPte check) {
     SwapFault miss = check.fault();
     boolean same = pteSame(miss.page(), miss.entry());
     if (same) {

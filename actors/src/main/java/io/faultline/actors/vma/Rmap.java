@@ -1,5 +1,7 @@
 package io.faultline.actors.vma;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
@@ -14,6 +16,7 @@ import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.FreeSlots;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
@@ -56,8 +59,25 @@ final class Rmap {
     this.swapCache = outside.swapCache();
   }
 
+  /** Handles the messages of its group that {@link Vma} does not test for first. */
+  void handle(VmaMessage.ReverseMap message) {
+    if (message instanceof Age age) {
+      age(age);
+    } else if (message instanceof Unmap unmap) {
+      unmap(unmap);
+    } else if (message instanceof Walk walk) {
+      walk(walk);
+    } else if (message instanceof Remap remap) {
+      remap(remap);
+    } else if (message instanceof GiveUpSlot wanted) {
+      giveUpSlot(wanted);
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** {@code folio_referenced}: answered with {@link Aged}. */
-  void age(Age age) {
+  private void age(Age age) {
     int[] heads = Heads.distinct(age.heads());
     Reference[] references = new Reference[heads.length];
     int[] ptes = ptesOf(age.frames(), age.pages());
@@ -100,7 +120,7 @@ final class Rmap {
   }
 
   /** {@code try_to_map_unused_to_zeropage} for each page of a folio that has been split. */
-  void remap(Remap remap) {
+  private void remap(Remap remap) {
     int[] ptes = ptesOf(remap.frames(), remap.pages());
     IntStream.Builder freed = IntStream.builder();
     for (int i = 0; i < ptes.length; i++) {
@@ -187,14 +207,14 @@ final class Rmap {
   }
 
   /** {@code walk_mm} in this VMA: answered with {@link Walked}. */
-  void walk(Walk walk) {
+  private void walk(Walk walk) {
     young.walk(walk.pmds());
     memory.tell(
         new Walked(walk.job(), state.vma(), young.around(), young.densePmds(), young.looked()));
   }
 
   /** {@code folio_free_swap}: the page is dirty from now on. */
-  void giveUpSlot(GiveUpSlot wanted) {
+  private void giveUpSlot(GiveUpSlot wanted) {
     int page = wanted.page();
     if (table.present(page)
         && table.entry(page) == wanted.entry()
@@ -234,7 +254,7 @@ final class Rmap {
   }
 
   /** {@code try_to_unmap}: hands pages to the swap cache, and busy ones back to memory. */
-  void unmap(Unmap unmap) {
+  private void unmap(Unmap unmap) {
     int asked = unmap.frames().length;
     int[] found = ptesOf(unmap.frames(), unmap.pages());
     int[] frames = new int[asked];

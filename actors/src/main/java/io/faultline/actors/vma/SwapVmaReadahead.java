@@ -1,5 +1,7 @@
 package io.faultline.actors.vma;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.readahead.ReadaheadObserver;
 import io.faultline.actors.readahead.ReadaheadWindow;
@@ -12,6 +14,7 @@ import io.faultline.protocol.SwapCacheMessage.ReadEntries;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.PlaceWindow;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -39,6 +42,17 @@ final class SwapVmaReadahead {
     this.decides = outside.vmaReadahead() && !state.object();
     this.swapCache = outside.swapCache();
     this.byAddresses = outside.byAddresses();
+  }
+
+  /** Handles the messages of its group that {@link Vma} does not test for first. */
+  void handle(VmaMessage.Windows message) {
+    if (message instanceof VmaMessage.ListNeighbors asked) {
+      listNeighbors(asked.fault(), asked.reach());
+    } else if (message instanceof VmaMessage.LookedUpAgain again) {
+      lookedUpAgain(again.fault());
+    } else {
+      throw unhandled(message);
+    }
   }
 
   /** Counts a fault that found its page in the swap cache, if the VMA decides its own windows. */
@@ -102,7 +116,7 @@ final class SwapVmaReadahead {
   }
 
   /** Lists the slots of an object's pages for readahead by file index. */
-  void listNeighbors(SwapFault fault, int reach) {
+  private void listNeighbors(SwapFault fault, int reach) {
     int first = Math.max(0, fault.page() + Math.min(reach, 0));
     int last = Math.min(table.pages() - 1, fault.page() + Math.max(reach, 0));
     long[] entries =

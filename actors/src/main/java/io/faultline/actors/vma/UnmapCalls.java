@@ -1,10 +1,13 @@
 package io.faultline.actors.vma;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
+import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MmMessage.Purpose;
 import io.faultline.protocol.SwapCacheMessage;
@@ -33,6 +36,7 @@ final class UnmapCalls {
   private final MmLocks locks;
   private final WorkAccount work;
   private final PageoutWalk walk;
+  private final SetupPageout setupPageout;
   private final ActorRef<VmaMessage> self;
   private final Map<Integer, Call> calls = new TreeMap<>();
 
@@ -44,11 +48,42 @@ final class UnmapCalls {
     this.locks = outside.mmLocks();
     this.work = outside.work();
     this.walk = new PageoutWalk(state, outside.memory());
+    this.setupPageout = new SetupPageout(walk);
     this.self = self;
   }
 
+  void handle(VmaMessage.RangeCalls message) {
+    if (message instanceof Zap zap) {
+      exit(zap);
+    } else if (message instanceof VmaMessage.CallGoesOn timer) {
+      goOn(timer.task(), null);
+    } else if (message instanceof VmaMessage.ZapTook took) {
+      took(took.task(), took.nanos());
+    } else if (message instanceof VmaMessage.Munmap munmap) {
+      munmap(munmap.range());
+    } else if (message instanceof VmaMessage.GiveBack giveBack) {
+      dontneed(giveBack.range());
+    } else if (message instanceof VmaMessage.PageOut pageOut) {
+      if (pageOut.range().task() == KernelThreads.PUSH_OUT) {
+        setupPageout.goOn(pageOut.range());
+      } else {
+        pageOut(pageOut.range());
+      }
+    } else if (message instanceof VmaMessage.PageOutNext asked) {
+      setupPageout.begin(asked);
+    } else if (message instanceof VmaMessage.WillNeed advice) {
+      willNeed(advice.range());
+    } else if (message instanceof VmaMessage.Prefetched answer) {
+      prefetched(answer);
+    } else if (message instanceof VmaMessage.Cold advice) {
+      cold(advice.range());
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** The other threads have ended, so an exit waits for no {@code mmap_lock}. */
-  void exit(Zap range) {
+  private void exit(Zap range) {
     if (range.task() == Zap.NOBODY) {
       zapping.atOnce(
           range, pages -> range.replyTo().tell(new Zapped(pages, false, range.cpu(), 0)));
@@ -63,7 +98,7 @@ final class UnmapCalls {
    * Unmaps a range, and maps it again for the task's next phase. The rest of a split VMA keeps the
    * readahead state ({@code vm_area_dup}, mm/vma_init.c, 7.3), and the new range merges with it.
    */
-  void munmap(Zap range) {
+  private void munmap(Zap range) {
     Call call = begin(range, true);
     int pages = state.table().rowPages();
     int splits = Integer.signum(range.first() % pages) + Integer.signum(range.end() % pages);
@@ -81,7 +116,7 @@ final class UnmapCalls {
         call::unlock);
   }
 
-  void dontneed(Zap range) {
+  private void dontneed(Zap range) {
     Call call = begin(range, outside.folios().discardFreesTables());
     call.run(
         () -> call.spend(work.add(Work.FAULT_ENTRY)),
@@ -92,7 +127,7 @@ final class UnmapCalls {
   }
 
   /** Memory sends the message back after each page table that had pages to reclaim. */
-  void pageOut(Zap range) {
+  private void pageOut(Zap range) {
     if (isUnderWay(range.task())) {
       call(range.task()).next();
     } else {
@@ -106,7 +141,7 @@ final class UnmapCalls {
     }
   }
 
-  void willNeed(Zap range) {
+  private void willNeed(Zap range) {
     Call call = begin(range, false);
     call.run(
         () -> call.spend(work.add(Work.FAULT_ENTRY)),
@@ -116,7 +151,7 @@ final class UnmapCalls {
   }
 
   /** The call ends early if reclaim finds no memory for a batch. */
-  void prefetched(VmaMessage.Prefetched answer) {
+  private void prefetched(VmaMessage.Prefetched answer) {
     Call call = call(answer.task());
     if (answer.hadMemory()) {
       call.steps.push(call::willNeed);
@@ -124,7 +159,7 @@ final class UnmapCalls {
     call.condResched();
   }
 
-  void cold(Zap range) {
+  private void cold(Zap range) {
     Call call = begin(range, false);
     call.run(
         () -> call.spend(work.add(Work.FAULT_ENTRY)),
@@ -152,7 +187,7 @@ final class UnmapCalls {
     call.next();
   }
 
-  void took(int task, long nanos) {
+  private void took(int task, long nanos) {
     call(task).took(nanos);
   }
 

@@ -1,5 +1,7 @@
 package io.faultline.actors.vma;
 
+import static io.faultline.protocol.MachineActor.unhandled;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
@@ -14,6 +16,7 @@ import io.faultline.protocol.UnuseRules;
 import io.faultline.protocol.UnuseRules.Hits;
 import io.faultline.protocol.UnuseRules.Reads;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Unuse;
 import io.faultline.protocol.VmaMessage.UnuseSlot;
 import java.util.Arrays;
@@ -57,8 +60,20 @@ final class UnuseVma {
     this.memory = outside.memory();
   }
 
+  void handle(VmaMessage.Swapoffs message) {
+    if (message instanceof Unuse unuse) {
+      unuse(unuse);
+    } else if (message instanceof UnuseSlot unuse) {
+      unuseSlot(unuse);
+    } else if (message instanceof VmaMessage.NoMemory failed) {
+      noMemory(failed.fault());
+    } else {
+      throw unhandled(message);
+    }
+  }
+
   /** {@code unuse_vma}. */
-  void unuse(Unuse unuse) {
+  private void unuse(Unuse unuse) {
     VmaThread thread = state.thread(unuse.task());
     thread.runsOn(unuse.cpu(), unuse.sliceEnd());
     UnuseRules rules = state.object() ? SHMEM_UNUSE : unuse.rules();
@@ -141,7 +156,7 @@ final class UnuseVma {
   }
 
   /** Ends the walk: there is no memory for its present page. */
-  void noMemory(SwapFault swapFault) {
+  private void noMemory(SwapFault swapFault) {
     UnuseFault fault = state.unuseFault(swapFault.task());
     table.leaveFault(fault.page());
     fault.thread().endFault();
@@ -176,7 +191,7 @@ final class UnuseVma {
   }
 
   /** Looks for the page of one slot, as {@code unuse_vma} did before v5.1. */
-  void unuseSlot(UnuseSlot unuse) {
+  private void unuseSlot(UnuseSlot unuse) {
     int area = SwapEntry.area(unuse.entry());
     int page = pageOnSlot(unuse.entry());
     VmaThread thread = state.thread(unuse.task());
