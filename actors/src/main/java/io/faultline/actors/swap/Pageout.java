@@ -97,11 +97,7 @@ final class Pageout {
 
   /** Handles the messages of the group that {@link SwapCache} does not test for first. */
   void handle(Evictions message) {
-    if (message instanceof WhoMaps asked) {
-      whoMaps(asked);
-    } else if (message instanceof Drop drop) {
-      drop(drop);
-    } else if (message instanceof LacksMapping page) {
+    if (message instanceof LacksMapping page) {
       slots.lacksMapping(page.frame());
     } else {
       throw unhandled(message);
@@ -190,7 +186,7 @@ final class Pageout {
   }
 
   /** Tells memory where pages are mapped that have come from swap. */
-  private void whoMaps(WhoMaps asked) {
+  void whoMaps(WhoMaps asked) {
     CachedFrames known = slots.frames();
     int[] vmas = new int[asked.frames().length];
     int[] pages = new int[vmas.length];
@@ -203,7 +199,7 @@ final class Pageout {
   }
 
   /** Drops folios that nobody maps. */
-  private void drop(Drop drop) {
+  void drop(Drop drop) {
     locks.runsOn(drop.cpu(), clock.now());
     int[] heads = Heads.distinct(drop.heads());
     Fate[] fates = new Fate[heads.length];

@@ -28,6 +28,7 @@ import io.faultline.protocol.SwapAreasMessage.WatchFull;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.Accounting;
 import io.faultline.protocol.SwapCacheMessage.CountSwap;
+import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.Evictions;
 import io.faultline.protocol.SwapCacheMessage.FreeSlots;
@@ -48,6 +49,7 @@ import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.Swapins;
 import io.faultline.protocol.SwapCacheMessage.Unuse;
+import io.faultline.protocol.SwapCacheMessage.WhoMaps;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteFailed;
 import io.faultline.protocol.SwapCacheMessage.Writebacks;
@@ -257,6 +259,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.readEntries(read);
     } else if (message instanceof Evict evict) {
       pageout.evict(evict);
+    } else if (message instanceof WhoMaps asked) {
+      pageout.whoMaps(asked);
+    } else if (message instanceof Drop drop) {
+      pageout.drop(drop);
     } else if (message instanceof WriteCompleted written) {
       pageout.writeCompleted((int) written.requestId(), written.pages());
     } else if (message instanceof FreeSlots free) {
