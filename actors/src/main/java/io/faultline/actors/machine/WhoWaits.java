@@ -3,44 +3,57 @@ package io.faultline.actors.machine;
 import io.faultline.actors.memory.Group;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.SwapEntry;
+import java.util.ArrayList;
+import java.util.List;
 
-/** What the tasks of a machine wait for, when nothing is left to do. */
+/** What the threads of a machine wait for, when nothing is left to do. */
 record WhoWaits(MachineState state) {
 
-  /** Who waits for whom, for the report of a deadlock. */
+  private static final int MOST_CLAUSES = 24;
+
+  /** Who waits for what, for the report of a deadlock. Faults wait for memory, so it is first. */
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
+    List<String> clauses = new ArrayList<>(state.memory.whoWaits(this::name));
     for (VmaState vma : state.vmas) {
       for (int task = 0; task < state.runnables(); task++) {
         int page = vma.pageInFault(task);
         if (page >= 0) {
-          text.append(text.isEmpty() ? "" : "; ")
-              .append(state.taskName(task))
-              .append(" waits for page ")
-              .append(page)
-              .append(" of ")
-              .append(vma.name())
-              .append(whatItWaitsFor(vma.table(), page));
+          clauses.add(
+              "the fault of %s on page %d of %s%s waits for %s"
+                  .formatted(
+                      name(task), page, vma.name(), slot(vma.table(), page), vma.awaitedBy(task)));
         }
       }
     }
     for (Group group : state.memory.groups()) {
       if (group.full()) {
-        text.append("; cgroup ").append(group.name()).append(" is at its limit");
+        clauses.add("cgroup " + group.name() + " is at its limit");
       }
     }
-    return text.isEmpty() ? "no task waits for a page" : text.toString();
+    if (clauses.size() > MOST_CLAUSES) {
+      int more = clauses.size() - MOST_CLAUSES;
+      clauses.subList(MOST_CLAUSES, clauses.size()).clear();
+      clauses.add("and " + more + " more");
+    }
+    return clauses.isEmpty() ? "no thread waits for memory" : String.join("; ", clauses);
   }
 
-  private String whatItWaitsFor(PageTable table, int page) {
+  private String name(int thread) {
+    if (thread >= 0) {
+      return state.taskName(thread);
+    }
+    return thread == KernelThreads.PUSH_OUT ? "the setup phase" : "a writer to memory.reclaim";
+  }
+
+  private String slot(PageTable table, int page) {
     long entry = table.entry(page);
     if (entry == SwapEntry.NONE) {
-      return ", which needs a frame from memory";
+      return "";
     }
-    return state.swapCache.slots().cached(entry)
-        ? ", which swap-cache has locked in slot " + SwapEntry.toString(entry)
-        : ", which is in slot " + SwapEntry.toString(entry) + " and is not being read";
+    String cached = state.swapCache.slots().cached(entry) ? "in" : "not in";
+    return " (slot " + SwapEntry.toString(entry) + ", " + cached + " the swap cache)";
   }
 }

@@ -15,22 +15,25 @@ import java.util.Arrays;
  */
 final class ChargesInARow {
 
-  private final Memory memory;
+  private final PageUses uses;
   private final Charges charges;
+  private final CommitCharge commit;
   private final Neighbours neighbours;
   private final PeriodicFlush flushTimer;
   private final VirtualClock clock;
   private final WorkAccount work;
 
   ChargesInARow(
-      Memory memory,
+      PageUses uses,
       Charges charges,
+      CommitCharge commit,
       Neighbours neighbours,
       PeriodicFlush flushTimer,
       Memory.Surroundings outside) {
     this.neighbours = neighbours;
     this.flushTimer = flushTimer;
-    this.memory = memory;
+    this.uses = uses;
+    this.commit = commit;
     this.charges = charges;
     this.clock = outside.clock();
     this.work = outside.work();
@@ -48,7 +51,7 @@ final class ChargesInARow {
     long at;
     while (true) {
       frames[count++] = charges.chargeAtOnce(charge)[0];
-      at = asked + work.add(Work.ALLOCATE_NEW).settle(asked) + charges.lockLru(charge, 1, asked);
+      at = asked + work.add(Work.ALLOCATE_NEW).settle(asked) + commit.lockLru(charge, 1, asked);
       if (count == frames.length || !charges.hasRoomForAll(charge)) {
         break;
       }
@@ -57,7 +60,7 @@ final class ChargesInARow {
           || flushTimer.isDue(asked)) {
         break;
       }
-      memory.mapped(frames[count - 1], run.vma(), run.page() + count - 1, false);
+      uses.mapped(frames[count - 1], run.vma(), run.page() + count - 1, false);
     }
     int[] charged = Arrays.copyOf(frames, count);
     if (count > 1 && at >= run.until()) { // The wait for a lock cannot be forecast.

@@ -82,6 +82,7 @@ final class Congestion {
   }
 
   private void block(ReclaimJob job) {
+    job.enter(new ReclaimState.Blocked(writerOf(job), job.state().inShrinker()));
     blocked.add(job);
     if (staysOnCpu(job)) {
       blockedOnCpu++;
@@ -94,7 +95,10 @@ final class Congestion {
   }
 
   private static int writerOf(ReclaimJob job) {
-    return job.inShrinker && !job.shrinksUnderPlug ? Writers.ZSWAP : job.number;
+    if (job.state() instanceof ReclaimState.Blocked blocked) {
+      return blocked.writer();
+    }
+    return job.state() instanceof ReclaimState.InShrinker call ? call.writer() : job.number;
   }
 
   /** The thread of a job flushes its plug, and gives up its CPU until {@link #wake}. */
@@ -112,13 +116,6 @@ final class Congestion {
   private void flushPlug(ReclaimJob job) {
     boolean inThrottle = !outOfBios && isHeldBack(job) && blocked.contains(job);
     neighbours.tellDrives(new BlockDeviceMessage.Unplug(job.number, inThrottle));
-  }
-
-  /** The task of a job sleeps for {@code memory.high}, and then continues the job. */
-  void throttle(ReclaimJob job, long nanos) {
-    sleep(job);
-    cpus.tell(new CpusMessage.ThrottleInCharge(task(job), nanos));
-    wake(job);
   }
 
   /** A drive has begun or ceased to hold back writes. */
@@ -211,7 +208,7 @@ final class Congestion {
   }
 
   private void awaitCpu(ReclaimJob job) {
-    job.waitsForCpu = true;
+    job.awaitCpu();
     offCpu.put(task(job), job);
   }
 
@@ -219,16 +216,10 @@ final class Congestion {
   void runs(int task, int cpu) {
     ReclaimJob job = Objects.requireNonNull(offCpu.remove(task));
     job.cpu = cpu;
-    job.waitsForCpu = false;
     reclaim.step(job);
   }
 
   private static int task(ReclaimJob job) {
-    if (job.requester instanceof ReclaimWriter writer) {
-      return writer.thread;
-    }
-    return job.requester instanceof PendingCharge charge
-        ? charge.request.task()
-        : MemoryMessage.NO_TASK;
+    return job.requester.sleepingTask();
   }
 }

@@ -18,6 +18,12 @@ public final class GroupScan {
   /** Whether the scan has skipped dirty file pages that are not being written. */
   public boolean wakesFlusher;
 
+  /** The pages of the last batch that count as {@link IsolatedPages}. */
+  int isolated;
+
+  /** False if {@link LruLocks} counts the last batch as a part of a later one. */
+  boolean batchTakesLock = true;
+
   private boolean running;
   private long reclaimed;
   private boolean batchSubmitted;

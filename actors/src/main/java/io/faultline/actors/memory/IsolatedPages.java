@@ -50,14 +50,14 @@ public final class IsolatedPages {
 
   /** Counts the batch that a job has just taken, until {@link #release}. */
   public void hold(ReclaimJob job) {
-    job.isolated = job.batch.pages() > statThreshold ? job.batch.pages() : 0;
-    add(job, job.isolated);
+    job.scan.isolated = job.batch.pages() > statThreshold ? job.batch.pages() : 0;
+    add(job, job.scan.isolated);
   }
 
   /** The job is done with its last batch. */
   void release(ReclaimJob job) {
-    add(job, -job.isolated);
-    job.isolated = 0;
+    add(job, -job.scan.isolated);
+    job.scan.isolated = 0;
   }
 
   private void add(ReclaimJob job, int pages) {

@@ -2,6 +2,7 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
+import io.faultline.actors.memory.Requester.Caller;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.KernelRule;
@@ -12,11 +13,15 @@ import io.faultline.protocol.CpusMessage.Ready;
 import io.faultline.protocol.CpusMessage.Reason;
 import io.faultline.protocol.CpusMessage.Sleep;
 import io.faultline.protocol.CpusMessage.StallBegins;
+import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.KswapdRested;
 import io.faultline.protocol.Stall;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.Writers;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,19 +40,17 @@ final class Kswapd {
   private static final int MAX_RECLAIM_RETRIES = 16;
 
   /** One thread. */
-  private static final class Worker {
+  private final class Worker implements Requester {
     final int index;
 
     /** Its number for the CPUs. */
     final int thread;
 
     @Nullable ReclaimJob run;
-    boolean onCpu;
 
     /** Whether it is inside {@code balance_pgdat}, all of which is a memory stall. */
     boolean stalls;
 
-    boolean rests;
     int restsBegun;
     int writtenInRest;
 
@@ -55,8 +58,52 @@ final class Kswapd {
       this.index = index;
       this.thread = thread;
     }
+
+    @Override
+    public void batchEnded(ReclaimJob job) {
+      if (finishesPasses || frames.free() < watermarks.high()) {
+        job.awaitCpu();
+        cpus.tell(new CondResched(thread, self));
+      } else {
+        reclaim.finishPlug(job);
+        finished(job);
+      }
+    }
+
+    @Override
+    public void finished(ReclaimJob job) {
+      stalls = false;
+      cpus.tell(new Sleep(thread, Reason.IDLE));
+      end(this, job);
+    }
+
+    @Override
+    public Caller caller() {
+      return Caller.KSWAPD;
+    }
+
+    @Override
+    public String name(IntFunction<String> names) {
+      return KernelThreads.kswapdName(index);
+    }
+
+    @Override
+    public int thread() {
+      return thread;
+    }
+
+    @Override
+    public boolean isSatisfied(ReclaimJob job) {
+      return false;
+    }
+
+    @Override
+    public boolean drainsAll() {
+      return false;
+    }
   }
 
+  private final List<Group> groups;
   private final Frames frames;
   private final boolean finishesPasses;
   private final boolean hasTarget;
@@ -77,6 +124,7 @@ final class Kswapd {
       Reclaim reclaim,
       Surroundings outside,
       ActorRef<MemoryMessage> self) {
+    this.groups = state.groups();
     this.frames = state.frames();
     this.finishesPasses = KernelRule.KSWAPD_FINISHES_PASSES.in(outside.kernel());
     this.hasTarget = KernelRule.KSWAPD_HAS_TARGET.in(outside.kernel());
@@ -104,10 +152,9 @@ final class Kswapd {
   private void wake(Worker worker) {
     if (worker.run == null && failures < MAX_RECLAIM_RETRIES) {
       vmstat.count(VmstatItem.PAGEOUTRUN);
-      worker.run =
-          jobs.kswapd(
-              worker.index,
-              hasTarget ? Math.max(watermarks.high(), Memory.SWAP_CLUSTER_MAX) : Long.MAX_VALUE);
+      long goal = hasTarget ? Math.max(watermarks.high(), Memory.SWAP_CLUSTER_MAX) : Long.MAX_VALUE;
+      worker.run = jobs.begin(Writers.KSWAPD + worker.index, worker, groups, goal, 0);
+      worker.run.awaitCpu();
       cpus.tell(Ready.inKernel(worker.thread, self));
     }
   }
@@ -125,7 +172,6 @@ final class Kswapd {
         worker.stalls = true;
         cpus.tell(new StallBegins(worker.thread, Stall.KSWAPD));
       }
-      worker.onCpu = true;
       worker.run.cpu = cpu;
       reclaim.step(worker.run);
     }
@@ -133,49 +179,31 @@ final class Kswapd {
 
   /** The number of threads that are awake but wait, for a CPU or for writeback. */
   int waiting() {
-    return (int) Arrays.stream(workers).filter(each -> each.run != null && !each.onCpu).count();
+    return (int)
+        Arrays.stream(workers).filter(each -> each.run != null && !isOnCpu(each.run)).count();
   }
 
   /** Whether a thread without a CPU may have writes in its plug. */
   boolean waitsWithPlug() {
     return Arrays.stream(workers)
-        .anyMatch(each -> each.run != null && !each.onCpu && each.run.holdsPlug());
+        .anyMatch(each -> each.run != null && !isOnCpu(each.run) && each.run.holdsPlug());
+  }
+
+  private static boolean isOnCpu(ReclaimJob job) {
+    return job.state() instanceof ReclaimState.Running
+        || job.state() instanceof ReclaimState.InShrinker;
   }
 
   private Worker workerOf(ReclaimJob job) {
-    return workers[((Requester.Background) job.requester).index()];
-  }
-
-  void batchEnded(ReclaimJob job) {
-    Worker worker = workerOf(job);
-    if (finishesPasses || frames.free() < watermarks.high()) {
-      worker.onCpu = false;
-      cpus.tell(new CondResched(worker.thread, self));
-    } else {
-      reclaim.finishPlug(job);
-      finished(job);
-    }
+    return workers[job.number - Writers.KSWAPD];
   }
 
   /** A kworker interrupts it between two passes. */
   void interrupted(ReclaimJob job) {
     Worker worker = workerOf(job);
-    worker.onCpu = false;
+    job.awaitCpu();
     cpus.tell(new Interrupted(worker.thread));
     cpus.tell(new CondResched(worker.thread, self));
-  }
-
-  /** It has scanned everything. */
-  void finished(ReclaimJob job) {
-    Worker worker = workerOf(job);
-    worker.stalls = false;
-    sleep(worker, Reason.IDLE);
-    end(worker, job);
-  }
-
-  private void sleep(Worker worker, Reason reason) {
-    worker.onCpu = false;
-    cpus.tell(new Sleep(worker.thread, reason));
   }
 
   private void end(Worker worker, ReclaimJob job) {
@@ -198,8 +226,8 @@ final class Kswapd {
   /** {@code congestion_wait} or {@code reclaim_throttle}: until 32 pages are written, or 100 ms. */
   void rest(ReclaimJob job) {
     Worker worker = workerOf(job);
-    sleep(worker, Reason.RECLAIM);
-    worker.rests = true;
+    job.enter(ReclaimState.Throttled.WRITEBACK);
+    cpus.tell(new Sleep(worker.thread, Reason.RECLAIM));
     worker.restsBegun++;
     worker.writtenInRest = 0;
     clock.tellAfter(REST_NANOS, self, new KswapdRested(worker.index, worker.restsBegun));
@@ -229,18 +257,18 @@ final class Kswapd {
 
   /** A drive holds back its writes, so it sleeps in {@code submit_bio}. */
   void block(ReclaimJob job) {
-    sleep(workerOf(job), Reason.RECLAIM);
+    cpus.tell(new Sleep(workerOf(job).thread, Reason.RECLAIM));
   }
 
   /** The drive has accepted its writes. */
   void unblock(ReclaimJob job) {
+    job.awaitCpu();
     cpus.tell(Ready.inKernel(workerOf(job).thread, self));
   }
 
   private void goOn(Worker worker) {
-    if (worker.rests) {
-      worker.rests = false;
-      cpus.tell(Ready.inKernel(worker.thread, self));
+    if (worker.run != null && worker.run.state() == ReclaimState.Throttled.WRITEBACK) {
+      unblock(worker.run);
     }
   }
 

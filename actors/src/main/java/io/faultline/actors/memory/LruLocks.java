@@ -107,8 +107,8 @@ public final class LruLocks {
     int folios = job.batch.size();
     double real = Math.max(folios, Math.min(Memory.SWAP_CLUSTER_MAX, folios * lockScale));
     unbooked[account.cpu()] += folios / real;
-    job.batchTakesLock = unbooked[account.cpu()] >= 1;
-    if (job.batchTakesLock) {
+    job.scan.batchTakesLock = unbooked[account.cpu()] >= 1;
+    if (job.scan.batchTakesLock) {
       unbooked[account.cpu()]--;
       drain();
       Hold hold = isClassic ? Hold.LRU_ISOLATE : Hold.LRU_ISOLATE_SORTING;
@@ -127,7 +127,7 @@ public final class LruLocks {
     account.runsOn(job.cpu, now);
     int on = account.cpu();
     returned[on] += folios;
-    if (!job.batchTakesLock || (returned[on] == 0 && !costTakesLocks)) {
+    if (!job.scan.batchTakesLock || (returned[on] == 0 && !costTakesLocks)) {
       return;
     }
     move(job.group().index(), Math.max(1, returned[on]));

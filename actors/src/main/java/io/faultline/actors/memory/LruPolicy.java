@@ -148,8 +148,8 @@ public interface LruPolicy {
     return from;
   }
 
-  /** The job has stopped reclaiming. */
-  default void finished(ReclaimJob job) {}
+  /** A reclaim of this cgroup has stopped. */
+  default void finished(Group target) {}
 
   /** The memcg statistics of a cgroup and its descendants are flushed. */
   default void flushStats(Group group) {}

@@ -1,9 +1,13 @@
 package io.faultline.actors.memory;
 
+import io.faultline.actors.memory.MemoryWaits.Event;
+import io.faultline.actors.memory.Requester.Caller;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.ReclaimPages;
+import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * {@code MADV_PAGEOUT}: evicts the pages of a range in the order of their addresses, whether or not
@@ -19,12 +23,55 @@ record MadvisePageout(
     FolioSplits splits,
     ShrinkFolioList folioList,
     ReclaimJobs jobs,
-    Neighbours neighbours) {
+    Neighbours neighbours,
+    MemoryWaits waits) {
+
+  /** A task in the system call. It does not scan, so it is over with its last batch. */
+  private final class Call implements Requester {
+    private final ReclaimPages asked;
+
+    Call(ReclaimPages asked) {
+      this.asked = asked;
+    }
+
+    @Override
+    public void batchEnded(ReclaimJob job) {
+      finished(job);
+    }
+
+    /** The VMA continues with its next page table. */
+    @Override
+    public void finished(ReclaimJob job) {
+      if (job.scan.finishPlug()) {
+        neighbours.unplugDrives(job.number);
+      }
+      jobs.end(job);
+      neighbours.vma(asked.vma()).replyTo().tell(asked.rest());
+      waits.announce(Event.RECLAIM_ENDED);
+    }
+
+    @Override
+    public Caller caller() {
+      return Caller.ADVICE;
+    }
+
+    @Override
+    public String name(IntFunction<String> names) {
+      return "MADV_PAGEOUT of " + names.apply(thread());
+    }
+
+    @Override
+    public int thread() {
+      return asked.rest().range().task();
+    }
+  }
 
   void begin(ReclaimPages asked) {
     Frames frames = state.frames();
     int group = neighbours.vma(asked.vma()).group();
-    ReclaimJob job = jobs.advised(new Requester.Advice(asked), state.groups().get(group));
+    List<Group> groups = List.of(state.groups().get(group));
+    ReclaimJob job = jobs.begin(new Call(asked), groups, 0, asked.rest().range().cpu());
+    job.enter(ReclaimState.Running.IN_BATCH);
     adds.drain();
     // The setup phase drains all CPUs first, but a task drains only its own.
     boolean ofTask = asked.rest().range().task() != KernelThreads.PUSH_OUT;
@@ -54,15 +101,6 @@ record MadvisePageout(
       }
     }
     folioList.goOn(job);
-  }
-
-  /** All pages have been dealt with, so the VMA goes on with its next page table. */
-  void finished(ReclaimJob job, ReclaimPages asked) {
-    if (job.scan.finishPlug()) {
-      neighbours.unplugDrives(job.number);
-    }
-    jobs.end(job);
-    neighbours.vma(asked.vma()).replyTo().tell(asked.rest());
   }
 
   /** {@code MADV_COLD} shares the kernel's walk, but leaves its pages on the LRU lists. */

@@ -2,6 +2,7 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
+import io.faultline.actors.memory.Requester.Caller;
 import io.faultline.actors.work.Work;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.CpusMessage;
@@ -11,7 +12,7 @@ import io.faultline.protocol.MemoryMessage.WriteReclaim;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.WorkloadMessage.ReclaimWritten;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -25,7 +26,58 @@ import java.util.function.LongUnaryOperator;
  */
 final class MemoryReclaim {
 
+  /** One write, as the requester of its calls. */
+  private final class Write implements Requester {
+    final ReclaimWriter writer;
+    final WriteReclaim asked;
+
+    Write(ReclaimWriter writer, WriteReclaim asked) {
+      this.writer = writer;
+      this.asked = asked;
+    }
+
+    @Override
+    public void batchEnded(ReclaimJob job) {
+      congestion.condResched(job);
+    }
+
+    @Override
+    public void finished(ReclaimJob job) {
+      if (job.reclaimed() > 0) {
+        kswapd.forgetFailures();
+      }
+      callFinished(job, this);
+    }
+
+    @Override
+    public Caller caller() {
+      return Caller.WRITER;
+    }
+
+    @Override
+    public String name(IntFunction<String> names) {
+      return names.apply(writer.thread);
+    }
+
+    @Override
+    public int sleepingTask() {
+      return writer.thread;
+    }
+
+    @Override
+    public boolean drainsAll() {
+      return writer.retries == 0;
+    }
+
+    @Override
+    public int swappiness(int vmSwappiness) {
+      return asked.swappiness() == WriteReclaim.VM_SWAPPINESS ? vmSwappiness : asked.swappiness();
+    }
+  }
+
   private final List<ReclaimWriter> writers;
+  private final List<Group> allGroups;
+  private final Kswapd kswapd;
   private final ReclaimJobs jobs;
   private final Reclaim reclaim;
   private final Congestion congestion;
@@ -39,8 +91,11 @@ final class MemoryReclaim {
       ReclaimJobs jobs,
       Reclaim reclaim,
       Congestion congestion,
+      Kswapd kswapd,
       Surroundings outside) {
     this.writers = state.reclaimWriters();
+    this.allGroups = state.groups();
+    this.kswapd = kswapd;
     this.jobs = jobs;
     this.reclaim = reclaim;
     this.congestion = congestion;
@@ -53,22 +108,25 @@ final class MemoryReclaim {
   void begin(WriteReclaim write) {
     ReclaimWriter writer = writers.get(write.writer());
     writer.begin(write, retries, clock.now());
-    congestion.wake(call(writer, 0));
+    congestion.wake(call(new Write(writer, write), 0));
   }
 
-  private ReclaimJob call(ReclaimWriter writer, int cpu) {
-    ReclaimJob job = jobs.proactive(writer, step.applyAsLong(writer.rest), cpu);
+  private ReclaimJob call(Write write, int cpu) {
+    ReclaimWriter writer = write.writer;
+    List<Group> groups = writer.group.isRoot() ? allGroups : writer.group.subtree();
+    ReclaimJob job = jobs.begin(write, groups, jobs.directGoal(step.applyAsLong(writer.rest)), cpu);
     writer.job = job;
     return job;
   }
 
   /** A call has ended. Each call that frees nothing uses up a retry for good. */
-  void finished(ReclaimJob job, ReclaimWriter writer) {
+  private void callFinished(ReclaimJob job, Write write) {
+    ReclaimWriter writer = write.writer;
     jobs.end(job);
     writer.job = null;
     writer.freed(job.reclaimed());
     if (writer.rest > 0 && (job.reclaimed() > 0 || writer.retries-- > 0)) {
-      ReclaimJob next = call(writer, job.cpu);
+      ReclaimJob next = call(write, job.cpu);
       if (job.reclaimed() > 0) {
         reclaim.step(next);
       } else {
@@ -77,7 +135,7 @@ final class MemoryReclaim {
       return;
     }
     cpus.tell(new Sleep(writer.thread, Reason.IDLE));
-    Objects.requireNonNull(writer.write).replyTo().tell(new ReclaimWritten());
+    write.asked.replyTo().tell(new ReclaimWritten());
     writer.end(clock.now());
   }
 }

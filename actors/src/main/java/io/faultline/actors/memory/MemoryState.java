@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What memory owns. */
@@ -37,6 +38,7 @@ public final class MemoryState {
   private Group[] byIndex = new Group[1];
 
   private @Nullable ReclaimJobs reclaims;
+  private @Nullable MemoryWaits waits;
   private @Nullable BatchStops batchStops;
   private long metadataPages;
   private boolean endsPushOutEarly;
@@ -77,6 +79,19 @@ public final class MemoryState {
 
   void reclaims(ReclaimJobs jobs) {
     reclaims = jobs;
+  }
+
+  void waits(MemoryWaits ofMemory) {
+    waits = ofMemory;
+  }
+
+  /**
+   * A clause for each charge and reclaim that waits.
+   *
+   * @param names gives the name of a thread
+   */
+  public List<String> whoWaits(IntFunction<String> names) {
+    return waits == null ? List.of() : waits.whoWaits(names);
   }
 
   public Tracepoints trace() {

@@ -2,10 +2,15 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.BlockDeviceMessage;
+import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage.AddDrive;
 import io.faultline.protocol.MemoryMessage.AddFile;
+import io.faultline.protocol.MemoryMessage.AddOomKiller;
+import io.faultline.protocol.MemoryMessage.AddSwapCache;
 import io.faultline.protocol.MemoryMessage.AddVma;
 import io.faultline.protocol.MemoryMessage.AddZswap;
+import io.faultline.protocol.MemoryMessage.Wiring;
+import io.faultline.protocol.OomMessage;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.ZswapMessage;
@@ -29,9 +34,29 @@ public final class Neighbours {
   private final Map<Integer, SortedMap<Integer, AddVma>> byGroup = new TreeMap<>();
   private @Nullable ActorRef<SwapCacheMessage> swapCache;
   private @Nullable ActorRef<? super ZswapMessage> zswap;
+  private @Nullable ActorRef<OomMessage> oomKiller;
   private boolean shrinker;
   private final List<ActorRef<BlockDeviceMessage>> drives = new ArrayList<>();
   private final List<AddVma> files = new ArrayList<>();
+
+  void handle(Wiring message) {
+    if (message instanceof AddVma added) {
+      add(added);
+    } else if (message instanceof AddFile added) {
+      add(added);
+    } else if (message instanceof AddSwapCache added) {
+      swapCache = added.replyTo();
+    } else if (message instanceof AddDrive added) {
+      drives.add(added.replyTo());
+    } else if (message instanceof AddZswap added) {
+      zswap = added.replyTo();
+      shrinker = added.shrinker();
+    } else if (message instanceof AddOomKiller added) {
+      oomKiller = added.replyTo();
+    } else {
+      throw MachineActor.unhandled(message);
+    }
+  }
 
   void add(AddVma added) {
     while (vmas.size() <= added.vma()) {
@@ -45,10 +70,6 @@ public final class Neighbours {
     AddVma file = new AddVma(added.file(), ANY_GROUP, true, added.replyTo());
     add(file);
     files.add(file);
-  }
-
-  void add(AddDrive added) {
-    drives.add(added.replyTo());
   }
 
   /** {@code blk_flush_plug} for one of the {@link io.faultline.protocol.Writers}. */
@@ -74,17 +95,8 @@ public final class Neighbours {
     }
   }
 
-  void add(AddZswap added) {
-    zswap = added.replyTo();
-    shrinker = added.shrinker();
-  }
-
   void tellFiles(VmaMessage message) {
     files.forEach(file -> file.replyTo().tell(message));
-  }
-
-  void swapCache(ActorRef<SwapCacheMessage> added) {
-    swapCache = added;
   }
 
   AddVma vma(int vma) {
@@ -98,6 +110,10 @@ public final class Neighbours {
 
   ActorRef<SwapCacheMessage> swapCache() {
     return Objects.requireNonNull(swapCache);
+  }
+
+  @Nullable ActorRef<OomMessage> oomKiller() {
+    return oomKiller;
   }
 
   /** Null in a machine without zswap. */

@@ -75,6 +75,7 @@ final class NoProgress {
     }
     long end = clock.now() + VISIT_NANOS * (ReclaimJob.DEF_PRIORITY + 1) * job.groups.size();
     boolean sleeps = job.isGlobal() && isThrottled();
+    job.enter(ReclaimState.Throttled.NO_PROGRESS);
     if (sleeps) {
       congestion.sleep(job);
       end = afterJiffy(end);
@@ -86,17 +87,21 @@ final class NoProgress {
   /**
    * In the setup phase, a charge at a cgroup's limit sleeps for a jiffy where Linux would kill, as
    * it does in the recorder's guest. A retry after each write would issue many small requests.
+   *
+   * @return when the sleep ends; 0 if the charge does not sleep
    */
-  void sleepInSetup(ReclaimJob job, PendingCharge charge) {
-    if (applies
-        && inSetup
-        && !job.isGlobal()
-        && !congestion.holdsWrites()
-        && charge.setupSleeps++ < MOST_SETUP_SLEEPS) {
-      charge.sleepsUntil = afterJiffy(clock.now());
-      charge.tryAfresh();
-      clock.tellAfter(charge.sleepsUntil - clock.now(), self, new MemoryMessage.SetupSleepEnded());
+  long sleepInSetup(ReclaimJob job, ChargeRetries retries) {
+    if (!applies
+        || !inSetup
+        || job.isGlobal()
+        || congestion.holdsWrites()
+        || retries.setupSleeps++ >= MOST_SETUP_SLEEPS) {
+      return 0;
     }
+    long until = afterJiffy(clock.now());
+    retries.tryAfresh();
+    clock.tellAfter(until - clock.now(), self, new MemoryMessage.SetupSleepEnded());
+    return until;
   }
 
   /** The end of a timeout of one jiffy. A timer never expires early, so the wheel adds another. */

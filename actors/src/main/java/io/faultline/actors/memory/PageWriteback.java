@@ -150,6 +150,11 @@ final class PageWriteback {
     return false;
   }
 
+  /** Whether the cgroups of a reclaim have file pages that must still be written. */
+  boolean hasDirty(ReclaimJob job) {
+    return job.groups.stream().anyMatch(group -> domains.get(group.index()).dirty() > 0);
+  }
+
   private void countWriteback(int group, int pages) {
     machine.addWriteback(pages);
     domains.get(group).addWriteback(pages);

@@ -2,6 +2,7 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
+import io.faultline.actors.memory.Requester.Caller;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.CpusMessage;
@@ -16,6 +17,7 @@ import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.WorkloadMessage.PushedOut;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,10 +55,7 @@ final class ProactiveReclaim {
   private final ActorRef<CpusMessage> cpus;
   private final VirtualClock clock;
   private final ActorRef<MemoryMessage> self;
-  private @Nullable ReclaimJob stalled;
-  private boolean awaitsAllWrites;
-  private boolean sleeps;
-  private @Nullable ReclaimJob offCpu;
+  private @Nullable ReclaimJob underWay;
   private long sliceEnd;
 
   /** See {@link MemoryState#endPushOutEarly}. */
@@ -65,8 +64,58 @@ final class ProactiveReclaim {
   /** Whether a write has ended since the last round. Its pages are still in the swap cache. */
   private boolean writtenInPause;
 
-  /** The rounds of the present call that have freed nothing. */
-  private int fruitlessInCall;
+  /** One push-out. */
+  private final class Run implements Requester {
+    final ActorRef<? super PushedOut> replyTo;
+
+    /** The rounds of the present call that have freed nothing, and the slots that it has got. */
+    int fruitlessInCall;
+
+    long newSlots;
+
+    /** Whether it has had a round that neither freed nor wrote a page. */
+    boolean ranDry;
+
+    Run(ActorRef<? super PushedOut> replyTo) {
+      this.replyTo = replyTo;
+    }
+
+    /** With zswap, the time slice may be over too. */
+    @Override
+    public void batchEnded(ReclaimJob job) {
+      if (hasZswap() && clock.now() >= sliceEnd) {
+        job.awaitCpu();
+        cpus.tell(new Yield(KernelThreads.PUSH_OUT, self));
+      } else {
+        reclaim.step(job);
+      }
+    }
+
+    @Override
+    public void finished(ReclaimJob job) {
+      roundFinished(job, this);
+    }
+
+    @Override
+    public Caller caller() {
+      return Caller.PUSH_OUT;
+    }
+
+    @Override
+    public String name(IntFunction<String> names) {
+      return names.apply(KernelThreads.PUSH_OUT);
+    }
+
+    @Override
+    public boolean drainsAll() {
+      return ranDry;
+    }
+
+    @Override
+    public void gotSlots(int pages) {
+      newSlots += pages;
+    }
+  }
 
   ProactiveReclaim(
       MemoryState state,
@@ -94,15 +143,14 @@ final class ProactiveReclaim {
 
   void begin(ActorRef<? super PushedOut> replyTo) {
     long goal = inCalls() ? PUSH_OUT_PAGES : Long.MAX_VALUE;
-    ReclaimJob job = jobs.pushOut(goal, replyTo);
-    fruitlessInCall = 0;
-    beginRound(job, hasZswap());
+    underWay = jobs.begin(new Run(replyTo), groups, goal, 0);
+    beginRound(underWay, hasZswap());
   }
 
   private void beginRound(ReclaimJob job, boolean needsCpu) {
     job.beginRound(roundGoal(job));
     if (needsCpu) {
-      offCpu = job;
+      job.awaitCpu();
       cpus.tell(Ready.inKernel(KernelThreads.PUSH_OUT, self));
     } else {
       reclaim.step(job);
@@ -121,20 +169,9 @@ final class ProactiveReclaim {
     return neighbours.shrinker() || lru.pushesOutInCalls();
   }
 
-  /** A batch is over; with zswap, so may be the time slice. */
-  void batchEnded(ReclaimJob job) {
-    if (hasZswap() && clock.now() >= sliceEnd) {
-      offCpu = job;
-      cpus.tell(new Yield(KernelThreads.PUSH_OUT, self));
-    } else {
-      reclaim.step(job);
-    }
-  }
-
   /** It has a processor. */
   void runs(int cpu, long endOfSlice) {
-    ReclaimJob job = Objects.requireNonNull(offCpu);
-    offCpu = null;
+    ReclaimJob job = Objects.requireNonNull(underWay);
     sliceEnd = endOfSlice;
     job.cpu = cpu;
     reclaim.step(job);
@@ -142,43 +179,43 @@ final class ProactiveReclaim {
 
   /** Whether it waits for a processor. */
   boolean waits() {
-    return offCpu != null;
+    return underWay != null && underWay.state() instanceof ReclaimState.AwaitingCpu;
   }
 
   /** Pages have been written: begins another round if it waited for that. */
   void written() {
     writtenInPause = true;
-    ReclaimJob job = stalled;
-    if (job != null && !(awaitsAllWrites && frames.underWriteback() > 0)) {
-      stalled = null;
-      beginRound(job, sleeps);
+    if (underWay != null
+        && underWay.state() instanceof ReclaimState.AwaitingWrites awaited
+        && !(awaited.all() && frames.underWriteback() > 0)) {
+      beginRound(underWay, awaited.asleep());
     }
   }
 
   /** A round through all priorities is over; another follows while rounds free anything. */
-  void finished(ReclaimJob job, ActorRef<? super PushedOut> replyTo) {
+  private void roundFinished(ReclaimJob job, Run run) {
     int fruitlessRounds = job.endRound();
     boolean fruitful = fruitlessRounds == 0;
     if (frames.underWriteback() > 0 && !fruitful && !neighbours.shrinker()) {
-      stalled = job;
-      awaitsAllWrites = inCalls() && !endsEarly && frames.underWriteback() > LONG_BACKLOG_PAGES;
+      boolean all = inCalls() && !endsEarly && frames.underWriteback() > LONG_BACKLOG_PAGES;
       // The writes in kswapd's plug cannot start while this thread keeps the CPU that kswapd needs.
-      sleeps = hasZswap() && kswapd.waitsWithPlug();
+      boolean sleeps = hasZswap() && kswapd.waitsWithPlug();
+      job.enter(new ReclaimState.AwaitingWrites(all, sleeps));
       if (sleeps) {
         cpus.tell(new Sleep(KernelThreads.PUSH_OUT, Reason.IDLE));
       }
       return;
     }
-    job.ranDry |= !fruitful;
+    run.ranDry |= !fruitful;
     if (inCalls()) {
       if (!fruitful) {
-        fruitlessInCall++;
+        run.fruitlessInCall++;
       }
-      callFinished(job, replyTo);
+      callFinished(job, run);
     } else if (anythingListed() && fruitlessRounds <= KernelRule.RECLAIM_RETRIES.in(kernel)) {
       nextRound(job);
     } else {
-      end(job, replyTo);
+      end(job, run.replyTo);
     }
   }
 
@@ -190,19 +227,19 @@ final class ProactiveReclaim {
    *
    * <p>Source: {@code memory_reclaim} in mm/memcontrol.c, 6.9 and later [M].
    */
-  private void callFinished(ReclaimJob job, ActorRef<? super PushedOut> replyTo) {
+  private void callFinished(ReclaimJob job, Run run) {
     boolean callGoesOn =
-        job.reclaimed() < job.goal && fruitlessInCall <= KernelRule.RECLAIM_RETRIES.in(kernel);
+        job.reclaimed() < job.goal && run.fruitlessInCall <= KernelRule.RECLAIM_RETRIES.in(kernel);
     boolean callFreedPages = job.reclaimed() > job.goal - PUSH_OUT_PAGES;
     if (callGoesOn) {
       nextRound(job);
-    } else if (job.newSlots > 0 || (!endsEarly && callFreedPages && anythingListed())) {
-      job.newSlots = 0;
-      fruitlessInCall = 0;
+    } else if (run.newSlots > 0 || (!endsEarly && callFreedPages && anythingListed())) {
+      run.newSlots = 0;
+      run.fruitlessInCall = 0;
       job.goal = job.reclaimed() + PUSH_OUT_PAGES;
       nextRound(job);
     } else {
-      end(job, replyTo);
+      end(job, run.replyTo);
     }
   }
 
@@ -226,6 +263,7 @@ final class ProactiveReclaim {
     if (logs) {
       LOG.info("swapped out {} pages", job.reclaimed());
     }
+    underWay = null;
     jobs.end(job);
     groups.forEach(group -> group.lruvec().pushedOut(seed));
     if (hasZswap()) {

@@ -2,6 +2,7 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
+import io.faultline.actors.memory.ReclaimState.Running;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.work.Work;
@@ -11,8 +12,10 @@ import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.Writers;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Shrink;
+import java.util.function.Supplier;
 
 /**
  * {@code shrink_node} of {@code mm/vmscan.c}: scans the groups of a job, priority by priority,
@@ -42,13 +45,15 @@ final class Reclaim {
   private final long highWatermark;
   private final Vmpressure vmpressure;
   private final Neighbours neighbours;
-  private final Memory memory;
+  private final PoolFrames pool;
+  private final Kernel kernel;
+  private final Supplier<ReclaimThreads> threads;
   private final ActorRef<MemoryMessage> self;
 
   /**
    * Reclaim of a machine.
    *
-   * @param memory is told when a job is finished, and when kswapd has to rest
+   * @param threads is told when a job has to pause, and when it is finished
    */
   Reclaim(
       MemoryState state,
@@ -59,8 +64,9 @@ final class Reclaim {
       ShrinkFolioList folioList,
       FolioSplits splits,
       Neighbours neighbours,
+      PoolFrames pool,
       Surroundings outside,
-      Memory memory,
+      Supplier<ReclaimThreads> threads,
       ActorRef<MemoryMessage> self) {
     this.frames = state.frames();
     this.isolated = state.isolated();
@@ -75,7 +81,7 @@ final class Reclaim {
     this.batches = batches;
     this.folioList = folioList;
     this.splits = splits;
-    Kernel kernel = outside.kernel();
+    this.kernel = outside.kernel();
     this.kswapdRests = outside.lru().kswapdRests();
     this.kswapdHoldsPriority = KernelRule.KSWAPD_HOLDS_PRIORITY.in(kernel);
     this.kswapdFinishesPasses = KernelRule.KSWAPD_FINISHES_PASSES.in(kernel);
@@ -84,16 +90,18 @@ final class Reclaim {
     this.shrinkerFlushes = KernelRule.ZSWAP_SHRINKER_FLUSHES.in(kernel);
     this.vmpressure = new Vmpressure(state.groups().size(), outside);
     this.neighbours = neighbours;
-    this.memory = memory;
+    this.pool = pool;
+    this.threads = threads;
     this.self = self;
   }
 
   /** Takes a job to its next batch, or to its end. */
   void step(ReclaimJob job) {
-    if (job.inShrinker) {
+    if (job.state().inShrinker()) {
       shrinkZswap(job);
       return;
     }
+    job.enter(Running.SCANNING);
     isolated.release(job);
     while (true) {
       job.steps.add(1);
@@ -101,18 +109,18 @@ final class Reclaim {
       if (!job.scan.isRunning()) {
         if (!job.pass.isRunning()) {
           if (vmpressure.queuesWork(job)) {
-            memory.interrupted(job);
+            threads.get().interrupted(job);
             return;
           }
-          if (job.hasJustStalled() && memory.pauses(job)) {
+          if (job.hasJustStalled() && threads.get().pauses(job)) {
             return;
           }
           if (isDone(job)) {
             if (!job.isOfWindow()) {
               finishPlug(job);
             }
-            lru.finished(job);
-            memory.finished(job);
+            snapshotRefaults(job.target());
+            threads.get().finished(job);
             return;
           }
           job.beginPass();
@@ -126,7 +134,7 @@ final class Reclaim {
         }
         if (lru.spares(job)) {
           if (!job.walk.next() && endPass(job)) {
-            memory.throttled(job);
+            threads.get().throttled(job);
             return;
           }
           continue;
@@ -135,32 +143,35 @@ final class Reclaim {
       }
       switch (choose(job)) {
         case BATCH -> {
+          job.enter(Running.IN_BATCH);
           folioList.start(job);
           return;
         }
         case WALK -> {
+          job.enter(Running.WALKING);
           return;
         }
         case PROMOTE -> {
+          job.enter(Running.IN_BATCH);
           job.work.add(Work.AGE_PAGE, job.scan.promoting);
           folioList.settleWork(job);
           return;
         }
         case THROTTLE -> {
-          memory.tooManyIsolated(job);
+          threads.get().tooManyIsolated(job);
           return;
         }
         case OVER -> {
           splits.shrink(job);
           shadows.shrink(job.group().index(), job.round().priority);
           if (job.group().isRoot() && job.isOfRoot()) {
-            memory.shrinkPools(job.round().priority);
+            pool.shrink(job.round().priority, kernel); // a shrinker that knows no cgroups
           }
           if (shrinkZswap(job)) {
             return;
           }
           if (endScan(job, begins)) {
-            memory.throttled(job);
+            threads.get().throttled(job);
             return;
           }
         }
@@ -170,8 +181,13 @@ final class Reclaim {
 
   /** Takes the next step when the time of some work has passed. */
   void stepAfter(Work work, ReclaimJob job) {
+    job.enter(Running.IN_BATCH);
     job.work.add(work);
     folioList.settleWork(job);
+  }
+
+  void snapshotRefaults(Group target) {
+    lru.finished(target);
   }
 
   void finishPlug(ReclaimJob job) {
@@ -215,23 +231,21 @@ final class Reclaim {
       return false;
     }
     // The plug of lru_gen_shrink_node includes shrink_slab.
-    job.shrinksUnderPlug = job.isOfWindow() || (!isClassic && job.isOfRoot());
-    if (!job.shrinksUnderPlug) {
+    boolean underPlug = job.isOfWindow() || (!isClassic && job.isOfRoot());
+    if (!underPlug) {
       finishPlug(job); // that of shrink_lruvec, which has returned
     }
-    job.inShrinker = true;
-    zswap.tell(
-        new Shrink(
-            job.number, job.group().index(), job.round().priority, job.shrinksUnderPlug, self));
+    job.enter(new ReclaimState.InShrinker(underPlug ? job.number : Writers.ZSWAP));
+    zswap.tell(new Shrink(job.number, job.group().index(), job.round().priority, underPlug, self));
     return true;
   }
 
   /** The shrinker of zswap is done with the group. */
   void shrunk(ReclaimJob job, long scanned) {
-    job.inShrinker = false;
+    job.enter(Running.SCANNING);
     vmstat.count(VmstatItem.SLABS_SCANNED, scanned);
     if (endScan(job, false)) {
-      memory.throttled(job);
+      threads.get().throttled(job);
     } else {
       step(job);
     }

@@ -1,9 +1,12 @@
 package io.faultline.actors.memory;
 
+import io.faultline.actors.memory.Requester.Caller;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.config.MemoryProtection;
-import io.faultline.protocol.MemoryMessage.WriteReclaim;
+import io.faultline.protocol.MemoryMessage;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One reclaim under way: a direct reclaim for a charge, kswapd, a push-out, a part of a write to
@@ -13,6 +16,7 @@ import java.util.List;
  *
  * <p>Its own fields last for the whole reclaim. State with a shorter lifetime is in its parts: a
  * round has several passes, a pass scans each cgroup of its walk, and a scan takes several batches.
+ * Between two messages, it waits in one {@link ReclaimState}.
  */
 public final class ReclaimJob {
 
@@ -30,6 +34,20 @@ public final class ReclaimJob {
     LATER
   }
 
+  /** A reason why a reclaim could not free pages. */
+  public enum Obstacle {
+    /** Outdated statistics hid that a cgroup had active anonymous pages, but no inactive ones. */
+    STALE_STATISTICS,
+    /** Pages were out of its reach, in the batch of another processor. */
+    PAGES_ON_OTHER_CPUS,
+    FULL_SWAP,
+    /** zram or zswap refused a folio of any size. */
+    REFUSED_PAGE,
+    REFUSED_LARGE_FOLIO,
+    /** It met pages that nobody maps and that are busy all the same. */
+    BUSY_PAGES
+  }
+
   public final int number;
   public final List<Group> groups;
 
@@ -37,6 +55,7 @@ public final class ReclaimJob {
   private final boolean global;
 
   final Requester requester;
+  private final Caller caller;
   final WorkAccount work;
   public final StepCount steps;
 
@@ -48,72 +67,21 @@ public final class ReclaimJob {
   public final GroupWalk walk;
   public final GroupScan scan = new GroupScan();
   public final FolioList batch;
+  public final ReclaimRetries retries = new ReclaimRetries();
+  private final Set<Obstacle> obstacles = EnumSet.noneOf(Obstacle.class);
+  private ReclaimState state = ReclaimState.Running.SCANNING;
 
   public long goal;
   private long reclaimed;
   private int fruitlessRounds;
 
-  /** Whether a push-out has had a round that neither freed nor wrote a page. */
-  boolean ranDry;
-
-  /** The slots that it has allocated. */
-  long newSlots;
-
   /** Pages scanned since {@link Vmpressure} last counted them. */
   private int scannedForVmpressure;
 
-  /** Its part of the {@link IsolatedPages}. */
-  int isolated;
-
   int cpu;
-
-  /** False if {@link LruLocks} counts its present batch as a part of a later one. */
-  boolean batchTakesLock = true;
-
-  /** Whether its task has asked for a CPU and has no answer yet. */
-  boolean waitsForCpu;
-
-  /** Whether it has called zswap's shrinker, and that call has not returned. */
-  boolean inShrinker;
-
-  /** Whether that call is inside a block plug. */
-  boolean shrinksUnderPlug;
-
-  /** {@code memcg_full_walk}: whether partial walks have freed nothing. */
-  private boolean fullWalk;
-
-  /** Whether a pass that scanned only file pages freed nothing. */
-  private boolean cacheTrimFailed;
-
-  private boolean noCacheTrim;
-  public boolean skippedDeactivate;
-  private boolean forceDeactivate;
-
-  /**
-   * Whether outdated statistics hid that a cgroup had active anonymous pages, but no inactive ones.
-   */
-  public boolean missedActive;
-
-  /** Whether {@code memory.low} has spared pages, and whether it does so no more. */
-  private boolean lowSkipped;
-
-  private boolean lowReclaim;
 
   /** Whether it uses the protection that an earlier reclaim has stored in each cgroup. */
   public boolean usesStoredProtection;
-
-  /** Whether pages were out of its reach, in the batch of another processor. */
-  boolean missedWaiting;
-
-  /** Whether it found swap full, and whether zram or zswap refused a page. */
-  public boolean noSlots;
-
-  public boolean refused;
-
-  boolean refusedLargeFolio;
-
-  /** Whether it met pages that nobody maps and that are busy all the same. */
-  public boolean metBusy;
 
   ReclaimJob(
       int number,
@@ -135,8 +103,37 @@ public final class ReclaimJob {
     this.goal = goal;
     this.cpu = cpu;
     this.requester = requester;
+    this.caller = requester.caller();
     this.policyState = policyState;
     this.work = work;
+  }
+
+  ReclaimState state() {
+    return state;
+  }
+
+  void enter(ReclaimState next) {
+    state = next;
+  }
+
+  /** Asks for a CPU, after which it continues where it has stopped. */
+  void awaitCpu() {
+    state = new ReclaimState.AwaitingCpu(state.inShrinker());
+  }
+
+  /** Whether its task cannot continue before it gets a CPU. Kernel threads are not counted here. */
+  boolean waitsForCpu() {
+    return state == ReclaimState.Throttled.ISOLATED
+        || (state instanceof ReclaimState.AwaitingCpu
+            && requester.sleepingTask() != MemoryMessage.NO_TASK);
+  }
+
+  public void meet(Obstacle obstacle) {
+    obstacles.add(obstacle);
+  }
+
+  public boolean hasMet(Obstacle obstacle) {
+    return obstacles.contains(obstacle);
   }
 
   public ReclaimRound round() {
@@ -194,27 +191,27 @@ public final class ReclaimJob {
   }
 
   public boolean kswapd() {
-    return requester instanceof Requester.Background;
+    return caller == Caller.KSWAPD;
   }
 
   /** Whether it is a part of {@code shrink_all_memory}. */
   public boolean shrinksAll() {
-    return requester instanceof Shrinking;
+    return caller == Caller.HIBERNATION;
   }
 
   /** Whether it is a push-out or a hibernation, which take any page that they can get. */
   public boolean takesAll() {
-    return requester instanceof Requester.PushOut || shrinksAll();
+    return caller == Caller.PUSH_OUT || shrinksAll();
   }
 
   /** Whether it serves a write to {@code memory.reclaim}. */
   public boolean isOfWriter() {
-    return requester instanceof ReclaimWriter;
+    return caller == Caller.WRITER;
   }
 
   /** Whether it serves {@code MADV_PAGEOUT}, which evicts pages that are in use as well. */
   boolean isAdvised() {
-    return requester instanceof Requester.Advice;
+    return caller == Caller.ADVICE;
   }
 
   /**
@@ -224,7 +221,7 @@ public final class ReclaimJob {
    * <p>Source: mm/swap_state.c and block/blk-core.c, 6.1, 6.12 and 7.3 [V].
    */
   boolean isOfWindow() {
-    return requester instanceof PendingCharge charge && charge.plug != null;
+    return requester.isInWindowPlug();
   }
 
   /** Whether requests may wait in its plug. */
@@ -234,24 +231,22 @@ public final class ReclaimJob {
 
   /** Whether its allocation lacks {@code __GFP_FS}. */
   public boolean isNofs() {
-    return requester instanceof PendingCharge charge
-        && charge.nofs
-        && (!charge.aboveHigh || charge.throttlesInside);
+    return requester.isNofs();
   }
 
   /** Whether a task reclaims for its own charge. */
   public boolean isOfCharge() {
-    return requester instanceof PendingCharge;
+    return caller == Caller.CHARGE;
   }
 
   /** Whether the OOM killer is invoked if it frees nothing. */
   public boolean isLastAttempt() {
-    return requester instanceof PendingCharge charge && charge.lastAttempt;
+    return requester.isLastAttempt();
   }
 
   /** See {@link PendingCharge#ranAgain}; false unless it reclaims for a charge. */
   public boolean taskRanAgain(long now) {
-    return requester instanceof PendingCharge charge && charge.ranAgain(now);
+    return requester.ranAgain(now);
   }
 
   /** Whether it is one call of {@code do_try_to_free_pages}, with all its retries. */
@@ -261,7 +256,7 @@ public final class ReclaimJob {
 
   /** {@code sc->proactive}. */
   public boolean isProactive() {
-    return requester instanceof Requester.PushOut || isOfWriter();
+    return caller == Caller.PUSH_OUT || isOfWriter();
   }
 
   /** {@code root_reclaim}: for the machine, or through the root's {@code memory.reclaim}. */
@@ -271,20 +266,12 @@ public final class ReclaimJob {
 
   /** {@code sc_swappiness}: the argument of a write to {@code memory.reclaim} takes precedence. */
   public int swappiness(int vmSwappiness) {
-    WriteReclaim write = requester instanceof ReclaimWriter writer ? writer.write : null;
-    return write == null || write.swappiness() == WriteReclaim.VM_SWAPPINESS
-        ? vmSwappiness
-        : write.swappiness();
+    return requester.swappiness(vmSwappiness);
   }
 
   /** {@code lru_add_drain_all}: whether it reaches the pages that wait on any processor. */
   boolean drainsAll() {
-    if (requester instanceof ReclaimWriter writer) {
-      return writer.retries == 0;
-    } else if (requester instanceof Requester.PushOut) {
-      return ranDry;
-    }
-    return requester instanceof PendingCharge charge ? charge.drainsAll : !kswapd();
+    return requester.drainsAll();
   }
 
   public Group group() {
@@ -309,20 +296,19 @@ public final class ReclaimJob {
 
   /** Makes the pass join the shared walk of its subtree, unless such walks have freed nothing. */
   void resumeWalk() {
-    if (!fullWalk) {
+    if (!retries.walksFully()) {
       walk.joinShared();
     }
   }
 
   void endPass() {
     pass.end();
-    cacheTrimFailed |= pass.reclaimed() == 0 && pass.trimsCache;
+    retries.passEnded(pass);
   }
 
   /** Starts over without {@code cache_trim_mode} if kswapd has freed nothing with it. */
   void retryWithoutCacheTrim() {
-    if (round.priority < 1 && reclaimed == 0 && cacheTrimFailed && !noCacheTrim) {
-      noCacheTrim = true;
+    if (round.priority < 1 && reclaimed == 0 && retries.leavesCacheTrim()) {
       beginRound();
     }
   }
@@ -339,12 +325,12 @@ public final class ReclaimJob {
   }
 
   public boolean mayTrimCache() {
-    return !noCacheTrim;
+    return retries.mayTrimCache();
   }
 
   /** {@code sc->force_deactivate}; see {@link #startsOver}. */
   public boolean forcesDeactivation() {
-    return forceDeactivate;
+    return retries.forcesDeactivation();
   }
 
   public boolean isGlobal() {
@@ -357,7 +343,7 @@ public final class ReclaimJob {
     if (kept > 0 && group().usage() <= kept) {
       return true;
     }
-    if (lowReclaim && group().usage() > 0 && group().usage() <= effective().lowPages()) {
+    if (retries.ignoresLow() && group().usage() > 0 && group().usage() <= effective().lowPages()) {
       group().count(MemoryEvent.LOW, 1);
     }
     return false;
@@ -381,34 +367,14 @@ public final class ReclaimJob {
   }
 
   private long protection() {
-    MemoryProtection stated = effective();
-    if (lowReclaim || stated.lowPages() <= stated.minPages()) {
-      return stated.minPages();
-    }
-    lowSkipped = true;
-    return stated.lowPages();
+    return retries.protectedPages(effective());
   }
 
-  /**
-   * A direct reclaim that has freed nothing starts over: first to walk the whole subtree, then to
-   * deactivate the pages that it left active, then to reclaim what {@code memory.low} protects
-   * ({@code do_try_to_free_pages}).
-   */
+  /** A direct reclaim that has freed nothing starts over, as long as it can try harder. */
   boolean startsOver(boolean walksPartly) {
-    if (!isDirect() || reclaimed > 0) {
+    if (!isDirect() || reclaimed > 0 || !retries.tryHarder(walksPartly)) {
       return false;
     }
-    if (walksPartly && !fullWalk) {
-      fullWalk = true;
-    } else if (skippedDeactivate && !forceDeactivate) {
-      forceDeactivate = true;
-    } else if (lowSkipped && !lowReclaim) {
-      forceDeactivate = false;
-      lowReclaim = true;
-    } else {
-      return false;
-    }
-    skippedDeactivate = false;
     beginRound();
     return true;
   }
@@ -424,7 +390,7 @@ public final class ReclaimJob {
       return false;
     }
 
-    return (!noSlots && group().slotsLeft() >= leastSlots)
+    return (!hasMet(Obstacle.FULL_SWAP) && group().slotsLeft() >= leastSlots)
         || (takesAll() && (round.priority == 0 || group().filePages() == 0));
   }
 
@@ -441,16 +407,11 @@ public final class ReclaimJob {
 
   /** Whether there is use in another frame that nobody has chosen yet. */
   public boolean wantsMore() {
-    return !(requester instanceof Shrinking shrinking) || shrinking.wantsMore();
+    return requester.wantsMore();
   }
 
   /** Whether the job has freed what it was started for. kswapd goes by the watermarks instead. */
   public boolean satisfied() {
-    if (kswapd()) {
-      return false;
-    }
-    return requester instanceof Shrinking shrinking
-        ? shrinking.fits()
-        : reclaimed >= goal || round.reachedGoal();
+    return requester.isSatisfied(this);
   }
 }

@@ -1,9 +1,7 @@
 package io.faultline.actors.memory;
 
-import akka.actor.typed.ActorRef;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.protocol.MemoryMessage;
-import io.faultline.protocol.WorkloadMessage.PushedOut;
 import io.faultline.protocol.Writers;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -57,23 +55,9 @@ final class ReclaimJobs {
     return job;
   }
 
-  /** The task that does a direct reclaim; -1 for any other reclaim, or one that is over. */
-  int taskOf(int number) {
-    ReclaimJob job = number >= 0 && number < jobs.size() ? jobs.get(number) : null;
-    return job != null && job.requester instanceof PendingCharge charge
-        ? Math.max(-1, charge.task)
-        : -1;
-  }
-
   /** The task or kswapd that does a reclaim; {@link MemoryMessage#NO_TASK} for any other thread. */
   int threadOf(int number) {
-    ReclaimJob job = get(number);
-    if (job.requester instanceof Requester.Advice advice) {
-      return advice.asked().rest().range().task();
-    }
-    return job.requester instanceof Requester.Background kswapd
-        ? kswapdThreads.get(kswapd.index())
-        : taskOf(number);
+    return get(number).requester.thread();
   }
 
   /** Reclaims that are under way, those that wait for something among them. */
@@ -87,7 +71,7 @@ final class ReclaimJobs {
   }
 
   private boolean hasNoCpu(ReclaimJob job) {
-    return job.waitsForCpu || held.contains(threadOf(job.number));
+    return job.waitsForCpu() || held.contains(job.requester.thread());
   }
 
   void held(int thread, boolean isHeld) {
@@ -98,60 +82,28 @@ final class ReclaimJobs {
     }
   }
 
-  /** A direct reclaim in the subtree of a cgroup that is at its limit. */
-  ReclaimJob direct(PendingCharge charge, Group full) {
-    return begin(full.subtree(), directGoal, charge.request.cpu(), charge);
+  /** The goal of a direct reclaim that needs so many pages. */
+  long directGoal(long pages) {
+    return Math.max(directGoal, pages);
   }
 
-  /** A direct reclaim in all groups, since the machine is short of frames. */
-  ReclaimJob direct(PendingCharge charge) {
-    return begin(allGroups, directGoal, charge.request.cpu(), charge);
+  /** Begins a reclaim under the lowest free number. */
+  ReclaimJob begin(Requester requester, List<Group> groups, long goal, int cpu) {
+    return begin(takeNumber(), requester, groups, goal, cpu);
   }
 
-  /** A run of a thread of kswapd that aims to free so many pages in each pass. */
-  ReclaimJob kswapd(int index, long goal) {
-    return begin(allGroups, goal, 0, new Requester.Background(index));
-  }
-
-  /** A push-out of so many pages. */
-  ReclaimJob pushOut(long goal, ActorRef<? super PushedOut> replyTo) {
-    return begin(allGroups, goal, 0, new Requester.PushOut(replyTo));
-  }
-
-  /** One call of {@code try_to_free_mem_cgroup_pages} for a write to {@code memory.reclaim}. */
-  ReclaimJob proactive(ReclaimWriter writer, long goal, int cpu) {
-    List<Group> groups = writer.group.isRoot() ? allGroups : writer.group.subtree();
-    return begin(groups, Math.max(goal, directGoal), cpu, writer);
-  }
-
-  /** The eviction of given pages of a cgroup. */
-  ReclaimJob advised(Requester.Advice advice, Group group) {
-    return begin(List.of(group), 0, advice.asked().rest().range().cpu(), advice);
-  }
-
-  /** What one processor does of a shrinking of all memory. */
-  ReclaimJob shrinking(Shrinking shrinking, int cpu) {
-    return begin(allGroups, Long.MAX_VALUE, cpu, shrinking);
-  }
-
-  private ReclaimJob begin(List<Group> groups, long goal, int cpu, Requester requester) {
-    int number;
-    if (requester instanceof Requester.Background kswapd) {
-      number = Writers.KSWAPD + kswapd.index();
-    } else if (requester instanceof PendingCharge charge && charge.plug != null) {
-      number = charge.plug.writer;
-    } else {
-      number = takeNumber();
-    }
+  /**
+   * Begins a reclaim.
+   *
+   * @param number from {@link #takeNumber}, or that of a thread of kswapd in {@link Writers}
+   * @param groups the subtree that it reclaims, beginning with its top
+   */
+  ReclaimJob begin(int number, Requester requester, List<Group> groups, long goal, int cpu) {
     while (number >= jobs.size()) {
       jobs.add(null);
       batches.add(new FolioList(frames));
     }
-    boolean global =
-        groups.size() == allGroups.size()
-            && !(requester instanceof Requester.PushOut
-                || requester instanceof Requester.Advice
-                || requester instanceof ReclaimWriter);
+    boolean global = groups.size() == allGroups.size() && requester.caller().needsFrames;
     ReclaimJob job =
         new ReclaimJob(
             number,
@@ -182,7 +134,7 @@ final class ReclaimJobs {
 
   /** The reclaims that may have requests in a plug. */
   List<ReclaimJob> withPlug() {
-    return jobs.stream().flatMap(Stream::ofNullable).filter(ReclaimJob::holdsPlug).toList();
+    return all().filter(ReclaimJob::holdsPlug).toList();
   }
 
   /** A reclaim is over. Its number is free for another one, unless a window keeps it. */
@@ -194,23 +146,7 @@ final class ReclaimJobs {
     underWay--;
   }
 
-  /** The charges that are in direct reclaim. */
-  Stream<PendingCharge> charges() {
-    return jobs.stream()
-        .flatMap(
-            job ->
-                job != null && job.requester instanceof PendingCharge charge
-                    ? Stream.of(charge)
-                    : Stream.empty());
-  }
-
-  /** The charges whose direct reclaim waits for a CPU. */
-  Stream<PendingCharge> chargesWaitingForCpu() {
-    return jobs.stream()
-        .flatMap(
-            job ->
-                job != null && job.waitsForCpu && job.requester instanceof PendingCharge charge
-                    ? Stream.of(charge)
-                    : Stream.empty());
+  Stream<ReclaimJob> all() {
+    return jobs.stream().flatMap(Stream::ofNullable);
   }
 }

@@ -4,7 +4,7 @@ import io.faultline.protocol.MemoryMessage.WriteReclaim;
 import org.jspecify.annotations.Nullable;
 
 /** A thread that writes to one cgroup's {@code memory.reclaim}, and what its writes achieved. */
-public final class ReclaimWriter implements Requester {
+public final class ReclaimWriter {
 
   /**
    * The sums over all writes so far, including one that is still in progress.

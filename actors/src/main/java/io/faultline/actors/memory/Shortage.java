@@ -1,6 +1,7 @@
 package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.actors.memory.ReclaimJob.Obstacle;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Sizes;
 import io.faultline.protocol.KillCause;
@@ -23,7 +24,6 @@ final class Shortage {
   private final PoolFrames pool;
   private final int leastSlots;
   private final Neighbours neighbours;
-  private @Nullable ActorRef<OomMessage> killer;
   private @Nullable PendingCharge caller;
   private boolean invoked;
   private boolean callerCanGiveWay;
@@ -37,12 +37,8 @@ final class Shortage {
     this.neighbours = neighbours;
   }
 
-  void killer(ActorRef<OomMessage> added) {
-    killer = added;
-  }
-
   void forward(OomMessage.BusError signal) {
-    Objects.requireNonNull(killer).tell(signal);
+    Objects.requireNonNull(neighbours.oomKiller()).tell(signal);
   }
 
   /** Whether the killer is at work. */
@@ -53,19 +49,14 @@ final class Shortage {
   /**
    * Pages that are being read can be reclaimed soon, so a charge tries again after a tick ({@code
    * reclaim_throttle} with {@code VMSCAN_THROTTLE_NOPROGRESS} in mm/vmscan.c; here for all
-   * kernels).
+   * kernels). The swap cache answers with {@link MemoryMessage.ReadsAwaited}.
    *
    * @param mappedAt when the frames that other charges have got will have been mapped
-   * @return whether it waits for the swap cache's answer
    */
-  boolean awaitsReads(ReclaimJob job, PendingCharge charge, long mappedAt) {
-    if (!job.metBusy || job.noSlots || job.refused || charge.nothingIsRead) {
-      return false;
-    }
+  void awaitReads(ReclaimJob job, long mappedAt) {
     int group = job.target().index();
     long untilMapped = Math.max(0, mappedAt - outside.clock().now());
     neighbours.swapCache().tell(new AwaitReads(group, Memory.TICK_NANOS, untilMapped));
-    return true;
   }
 
   /**
@@ -94,8 +85,9 @@ final class Shortage {
                     + Sizes.inWords(state.frames().total())
                     + " of the machine's memory was in use")
             + ", and "
-            + (charge.failing.any() ? "writes to swap failed" : cause(job, atLimit));
-    if (killer == null || charge.forced) {
+            + (charge.retries.failing.any() ? "writes to swap failed" : cause(job, atLimit));
+    ActorRef<OomMessage> killer = neighbours.oomKiller();
+    if (killer == null || charge.retries.forced) {
       throw fatal();
     }
     caller = charge;
@@ -120,9 +112,9 @@ final class Shortage {
   void checkForLivelock(ReclaimJob job, PendingCharge charge) {
     Frames frames = state.frames();
     long usage = job.isGlobal() ? frames.total() - frames.free() : job.target().usage();
-    charge.failing.ended(
+    charge.retries.failing.ended(
         state.failedWrites().completions(), charge.allocated(), job.reclaimed() > 0, usage);
-    if (charge.failing.isLivelock()) {
+    if (charge.retries.failing.isLivelock()) {
       throw new Livelock(
           "livelock in "
               + (job.isGlobal() ? "global reclaim" : "cgroup " + job.target().name())
@@ -135,6 +127,7 @@ final class Shortage {
 
   /** kswapd found nothing older than {@code min_ttl_ms}. It does not wait for {@code oom_lock}. */
   void declareMinTtl() {
+    ActorRef<OomMessage> killer = neighbours.oomKiller();
     if (killer != null && !invoked) {
       invoked = true;
       why =
@@ -146,10 +139,14 @@ final class Shortage {
 
   private String cause(ReclaimJob job, boolean atLimit) {
     Group largest = Collections.max(job.groups, Comparator.comparingInt(Group::listed));
-    boolean swapIsFull = job.noSlots || state.groups().get(0).slotsLeft() < leastSlots;
+    boolean swapIsFull =
+        job.hasMet(Obstacle.FULL_SWAP) || state.groups().get(0).slotsLeft() < leastSlots;
     if (state.groups().get(0).swapMax() == 0) {
       return "there is no swap";
-    } else if (!atLimit && pool.ofZram() > largest.listed() && !swapIsFull && !job.refused) {
+    } else if (!atLimit
+        && pool.ofZram() > largest.listed()
+        && !swapIsFull
+        && !job.hasMet(Obstacle.REFUSED_PAGE)) {
       return "zram used " + Sizes.inWords(pool.ofZram()) + " of it";
     } else if (largest.swapLeft() < leastSlots) {
       String limiter = largest.swapLimiter().name();
@@ -163,19 +160,19 @@ final class Shortage {
       return "swap was full";
     } else if (isMostlyUnderWriteback(job)) {
       return KillCause.PENDING_WRITES.clause();
-    } else if (job.refusedLargeFolio
+    } else if (job.hasMet(Obstacle.REFUSED_LARGE_FOLIO)
         && neighbours.zswap() != null
         && pool.ofZram() == 0
         && !KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(outside.kernel())) {
       return "this kernel's zswap refuses large folios, which memory.zswap.writeback=0 keeps off the drive";
-    } else if (job.refused) {
+    } else if (job.hasMet(Obstacle.REFUSED_PAGE)) {
       return "zram or zswap was at its limit";
     } else if (state.failedWrites().completions() > 0
         && state.unwritable().fill(job, state.frames())) {
       return "reclaim could not write pages from tmpfs or zswap after writes to swap had failed";
     } else if (state.unwritable().fill(job, state.frames())) {
       return "although swap had room, reclaim could not free the unused pages that were read ahead from zswap";
-    } else if (job.missedActive) {
+    } else if (job.hasMet(Obstacle.STALE_STATISTICS)) {
       return KillCause.STALE_STATISTICS.clause();
     } else if (atLimit && largest.compressed() > largest.listed()) {
       return "its pages in zswap used " + Sizes.inWords(largest.compressed()) + " of that";
@@ -213,7 +210,7 @@ final class Shortage {
               + "; add memory or swap, or raise the oom-score-adj of a process");
     }
     if (caller != null) {
-      caller.forced = outcome == MemoryMessage.Oom.DYING;
+      caller.retries.forced = outcome == MemoryMessage.Oom.DYING;
     }
     invoked = false;
     caller = null;

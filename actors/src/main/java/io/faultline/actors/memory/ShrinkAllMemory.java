@@ -2,6 +2,7 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.WorkloadMessage.ImageFits;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,7 @@ final class ShrinkAllMemory {
 
   private final boolean logs;
   private final Frames frames;
+  private final List<Group> groups;
   private final ReclaimJobs jobs;
   private final Reclaim reclaim;
   private final int retries;
@@ -36,6 +38,7 @@ final class ShrinkAllMemory {
   ShrinkAllMemory(MemoryState state, ReclaimJobs jobs, Reclaim reclaim, int retries) {
     this.logs = state.logs();
     this.frames = state.frames();
+    this.groups = state.groups();
     this.jobs = jobs;
     this.reclaim = reclaim;
     this.retries = retries;
@@ -49,10 +52,10 @@ final class ShrinkAllMemory {
    * @param replyTo is told when the frames in use fit into the image
    */
   void begin(long imagePages, int cpus, ActorRef<? super ImageFits> replyTo) {
-    Shrinking begun = new Shrinking(imagePages, cpus, replyTo, frames);
+    Shrinking begun = new Shrinking(this, imagePages, cpus, replyTo, frames);
     underWay = begun;
     for (int cpu = 0; cpu < cpus; cpu++) {
-      reclaim.step(jobs.shrinking(begun, cpu));
+      reclaim.step(jobs.begin(begun, groups, Long.MAX_VALUE, cpu));
     }
   }
 

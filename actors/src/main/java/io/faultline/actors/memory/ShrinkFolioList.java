@@ -5,6 +5,7 @@ import static io.faultline.actors.memory.FolioList.rest;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
+import io.faultline.actors.memory.ReclaimJob.Obstacle;
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
@@ -12,7 +13,6 @@ import io.faultline.actors.swap.FolioStat;
 import io.faultline.actors.work.Work;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Aged;
@@ -32,8 +32,6 @@ import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.Unmap;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -413,7 +411,7 @@ final class ShrinkFolioList {
       int pages = frames.pages(batch.frame(place));
       if (index < entries.length) {
         batch.newEntry(place, entries[index]);
-        job.newSlots += pages;
+        job.requester.gotSlots(pages);
         continue;
       }
       if ((batch.toSplit >>> place & 1) == 0) {
@@ -425,11 +423,11 @@ final class ShrinkFolioList {
         split(job, rest);
         break;
       }
-      job.noSlots |= index < batch.foliosAsked;
-      batch.settle(place, Outcome.ACTIVATE);
-      if (job.requester instanceof Shrinking shrinking) {
-        shrinking.noSlots();
+      if (index < batch.foliosAsked) {
+        job.meet(Obstacle.FULL_SWAP);
       }
+      batch.settle(place, Outcome.ACTIVATE);
+      job.requester.gotNoSlot();
     }
     unmap(job);
     endBatchIfSettled(job);
@@ -539,14 +537,8 @@ final class ShrinkFolioList {
 
   /** Pages were freed, are being written, or were busy. */
   void evicted(ReclaimJob job, int[] evicted, Fate[] fates) {
-    if (state.trace().isOn() && job.requester instanceof PendingCharge charge) {
-      List<Fate> all = List.of(fates);
-      int freed = Collections.frequency(all, Fate.FREED) + Collections.frequency(all, Fate.WRITTEN);
-      state
-          .trace()
-          .step(
-              charge.task,
-              new FaultStep.Reclaimed(freed, Collections.frequency(all, Fate.WRITEBACK)));
+    if (state.trace().isOn()) {
+      job.requester.trace(fates);
     }
     for (int i = 0; i < evicted.length; i++) {
       int frame = evicted[i];
@@ -555,7 +547,9 @@ final class ShrinkFolioList {
         frames.folioUnmapped(frame);
         job.batch.settle(frames.batchIndex(frame), Outcome.FREED);
       } else if (fates[i] == Fate.BUSY) {
-        job.metBusy |= frames.vmaOfFolio(frame) == Frames.NONE;
+        if (frames.vmaOfFolio(frame) == Frames.NONE) {
+          job.meet(Obstacle.BUSY_PAGES);
+        }
         keep(job, frames.batchIndex(frame));
       } else {
         job.batch.settle(frames.batchIndex(frame), written(job, frame, fates[i]));
@@ -585,8 +579,10 @@ final class ShrinkFolioList {
       state.unwritable().met(frame);
       return Outcome.ACTIVATE;
     } else if (fate == Fate.REFUSED) {
-      job.refused = true;
-      job.refusedLargeFolio |= frames.pages(frame) > 1;
+      job.meet(Obstacle.REFUSED_PAGE);
+      if (frames.pages(frame) > 1) {
+        job.meet(Obstacle.REFUSED_LARGE_FOLIO);
+      }
       anyRefused = true;
       frames.folioUnmapped(frame);
       return Outcome.ACTIVATE;

@@ -1,9 +1,11 @@
 package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.actors.memory.Requester.Caller;
 import io.faultline.protocol.WorkloadMessage.ImageFits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * A {@code shrink_all_memory} under way: one reclaim for each processor, with a common goal. A
@@ -12,6 +14,7 @@ import java.util.List;
  */
 final class Shrinking implements Requester {
 
+  private final ShrinkAllMemory owner;
   private final long imagePages;
   private final ActorRef<? super ImageFits> replyTo;
   private final Frames frames;
@@ -20,11 +23,42 @@ final class Shrinking implements Requester {
   private boolean outOfSlots;
   private boolean choseAfresh;
 
-  Shrinking(long imagePages, int cpus, ActorRef<? super ImageFits> replyTo, Frames frames) {
+  Shrinking(
+      ShrinkAllMemory owner,
+      long imagePages,
+      int cpus,
+      ActorRef<? super ImageFits> replyTo,
+      Frames frames) {
+    this.owner = owner;
     this.imagePages = imagePages;
     this.replyTo = replyTo;
     this.frames = frames;
     this.working = cpus;
+  }
+
+  @Override
+  public void batchEnded(ReclaimJob job) {
+    owner.batchEnded(job, this);
+  }
+
+  @Override
+  public void finished(ReclaimJob job) {
+    owner.finished(job, this);
+  }
+
+  @Override
+  public Caller caller() {
+    return Caller.HIBERNATION;
+  }
+
+  @Override
+  public String name(IntFunction<String> names) {
+    return "the hibernation";
+  }
+
+  @Override
+  public boolean isSatisfied(ReclaimJob job) {
+    return fits();
   }
 
   /** The actor that asked for the image. */
@@ -38,7 +72,8 @@ final class Shrinking implements Requester {
   }
 
   /** Whether more frames have to leave than are leaving. */
-  boolean wantsMore() {
+  @Override
+  public boolean wantsMore() {
     return frames.staying() > imagePages;
   }
 
@@ -48,6 +83,7 @@ final class Shrinking implements Requester {
   }
 
   void rest(ReclaimJob job) {
+    job.enter(new ReclaimState.AwaitingWrites(false, false));
     resting.add(job);
     working--;
   }
@@ -83,7 +119,8 @@ final class Shrinking implements Requester {
     return woken;
   }
 
-  void noSlots() {
+  @Override
+  public void gotNoSlot() {
     outOfSlots = true;
   }
 

@@ -9,7 +9,6 @@ import io.faultline.config.GroupLimits;
 import io.faultline.config.Lru;
 import io.faultline.config.MemoryProtection;
 import io.faultline.protocol.GroupReading;
-import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ReadGroup;
 import io.faultline.protocol.MemoryMessage.SwapCounted;
 import java.util.ArrayList;
@@ -175,10 +174,8 @@ class GroupHierarchyTest {
     assertThat(walk(next, 9)).containsExactly(top, middle, first, second);
   }
 
-  @SuppressWarnings("NullAway") // Nobody answers this charge.
   private ReclaimJob direct(ReclaimJobs jobs) {
-    Charge charge = new Charge(0, new int[] {first.index()}, new int[] {-1}, 0, false, null);
-    return jobs.direct(PendingCharge.of(charge, true), top);
+    return MemoryFixtures.direct(jobs, top.subtree());
   }
 
   private static List<Group> walk(ReclaimJob job, int most) {

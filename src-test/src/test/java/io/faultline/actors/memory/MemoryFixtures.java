@@ -1,14 +1,41 @@
 package io.faultline.actors.memory;
 
+import io.faultline.actors.memory.Requester.Caller;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.config.Costs;
 import io.faultline.config.CpuCosts;
-import io.faultline.protocol.MemoryMessage.Charge;
+import io.faultline.protocol.Writers;
+import java.util.List;
+import java.util.function.IntFunction;
 
 /** Does for the tests of the LRU policies what only the memory actor may do. */
 public final class MemoryFixtures {
 
   private static final CpuCosts COSTS = Costs.of("access = 1ns");
+
+  /** The tests step their reclaims themselves. */
+  private record Idle(Caller caller) implements Requester {
+    @Override
+    public void batchEnded(ReclaimJob job) {}
+
+    @Override
+    public void finished(ReclaimJob job) {}
+
+    @Override
+    public String name(IntFunction<String> names) {
+      return "a test";
+    }
+
+    @Override
+    public boolean isSatisfied(ReclaimJob job) {
+      return caller != Caller.KSWAPD && Requester.super.isSatisfied(job);
+    }
+
+    @Override
+    public boolean drainsAll() {
+      return false;
+    }
+  }
 
   private MemoryFixtures() {}
 
@@ -33,14 +60,16 @@ public final class MemoryFixtures {
 
   /** A run of kswapd. */
   public static ReclaimJob kswapd(MemoryState state, long goal) {
-    return jobs(state).kswapd(0, goal);
+    return jobs(state).begin(Writers.KSWAPD, new Idle(Caller.KSWAPD), state.groups(), goal, 0);
   }
 
   /** A direct reclaim of the whole machine. */
-  @SuppressWarnings("NullAway") // nobody is answered here
   public static ReclaimJob direct(MemoryState state) {
-    return jobs(state)
-        .direct(PendingCharge.of(Charge.ofTask(0, new int[1], new int[1], 0, null), true));
+    return direct(jobs(state), state.groups());
+  }
+
+  static ReclaimJob direct(ReclaimJobs jobs, List<Group> groups) {
+    return jobs.begin(new Idle(Caller.CHARGE), groups, jobs.directGoal(1), 0);
   }
 
   /** A reclaim of one cgroup. */
@@ -52,7 +81,7 @@ public final class MemoryFixtures {
         false,
         goal,
         0,
-        new Requester.Background(0),
+        new Idle(Caller.KSWAPD),
         state.lru().newScan(),
         WorkAccount.withoutJitter(COSTS),
         new StepCount());

@@ -13,10 +13,12 @@ import io.faultline.actors.memory.Frames.Mark;
 import io.faultline.actors.memory.Group;
 import io.faultline.actors.memory.IsolatedPages;
 import io.faultline.actors.memory.LruPolicy;
+import io.faultline.actors.memory.LruPolicy.Next;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.NodeLists;
 import io.faultline.actors.memory.ReclaimJob;
+import io.faultline.actors.memory.ReclaimJob.Obstacle;
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
@@ -326,7 +328,8 @@ final class ClassicLru implements LruPolicy {
 
     // Each type gets the largest weight that any cgroup can have.
     boolean shared = sharesFollowCost && costAtRoot && balancesNode;
-    boolean allSwap = !anySwapLimit && !job.noSlots && groups.get(0).slotsLeft() > 0;
+    boolean allSwap =
+        !anySwapLimit && !job.hasMet(Obstacle.FULL_SWAP) && groups.get(0).slotsLeft() > 0;
     ScanBalance anon = shared ? balanceWithSwap(job) : ScanBalance.BY_SIZE;
     ScanBalance file = allSwap ? anon : ScanBalance.FILE_ONLY;
     long leastFile = leastScanned(file.fileWeight(), file.denominator(), job.round().priority);
@@ -334,7 +337,7 @@ final class ClassicLru implements LruPolicy {
         balancesNode
             && !scan.control.deactivatesFile()
             && !scan.control.deactivatesAnon()
-            && job.skippedDeactivate;
+            && job.retries.skippedDeactivate;
     int next =
         candidates.first(
             from,
@@ -365,10 +368,10 @@ final class ClassicLru implements LruPolicy {
 
   /** {@code snapshot_refaults}. */
   @Override
-  public void finished(ReclaimJob job) {
-    ListTotals lists = stats.of(job.target());
-    anon(job.target()).activationsSeen(lists.anonActivations());
-    file(job.target()).activationsSeen(lists.fileActivations());
+  public void finished(Group target) {
+    ListTotals lists = stats.of(target);
+    anon(target).activationsSeen(lists.anonActivations());
+    file(target).activationsSeen(lists.fileActivations());
   }
 
   @Override
@@ -389,10 +392,11 @@ final class ClassicLru implements LruPolicy {
               : balance.anonScan(size, job.round().priority);
       scan.left[i] = scan.targets[i];
     }
-    job.missedActive |=
-        scan.targets[ACTIVE_ANON] > 0
-            && group.inactivePages() + group.filePages() == 0
-            && !anonNeedsAging(group);
+    if (scan.targets[ACTIVE_ANON] > 0
+        && group.inactivePages() + group.filePages() == 0
+        && !anonNeedsAging(group)) {
+      job.meet(Obstacle.STALE_STATISTICS);
+    }
     scan.turn = LISTS;
     scan.agesFirst = agesFirst(job);
     scan.rebalanced = false;
@@ -555,7 +559,7 @@ final class ClassicLru implements LruPolicy {
       scan.left[index] = 0;
       return false;
     } else if (active && !mayDeactivate(job, index)) {
-      job.skippedDeactivate = true;
+      job.retries.skippedDeactivate = true;
       return false;
     }
     boolean taken = take(job, index, n);

@@ -9,9 +9,11 @@ import io.faultline.actors.memory.FrameList;
 import io.faultline.actors.memory.Frames;
 import io.faultline.actors.memory.Group;
 import io.faultline.actors.memory.LruPolicy;
+import io.faultline.actors.memory.LruPolicy.Next;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.ReclaimJob;
+import io.faultline.actors.memory.ReclaimJob.Obstacle;
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 
 /**
@@ -94,7 +96,8 @@ final class ExactLru implements LruPolicy {
         job.round().priority == ReclaimJob.DEF_PRIORITY
             || job.round().priority == 0
             || job.reclaimed() > 0;
-    boolean full = !job.maySwap(1) || job.noSlots || job.refused;
+    boolean full =
+        !job.maySwap(1) || job.hasMet(Obstacle.FULL_SWAP) || job.hasMet(Obstacle.REFUSED_PAGE);
     boolean filesOnly = job.swappiness(ScanBalance.MAX_SWAPPINESS) == 0;
     progress(job).toScan = due && !full && !filesOnly ? list(job.group()).size() : 0;
   }
@@ -133,7 +136,7 @@ final class ExactLru implements LruPolicy {
    */
   private int takenTogether(ReclaimJob job, FrameList list, int most) {
     int pages = list.countAtTail(most, frames::writeback);
-    if (pages == 0 && job.isOfWriter() && job.metBusy) {
+    if (pages == 0 && job.isOfWriter() && job.hasMet(Obstacle.BUSY_PAGES)) {
       int missing = (int) Math.min(most, job.goal - job.reclaimed());
       pages = list.countAtTail(missing, head -> frames.vmaOfFolio(head) == Frames.NONE);
     }
