@@ -62,6 +62,7 @@ import io.faultline.protocol.WorkloadMessage.PushedOut;
 import io.faultline.testkit.Probe;
 import io.faultline.testkit.Scene;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -483,6 +484,24 @@ class MemoryTest {
   }
 
   @Test
+  void aChargeThatReclaimsSaysWhyAndWhatItsReclaimWaitsFor() {
+    MemoryState state = limitedTo(4);
+    ActorRef<MemoryMessage> memory = filled(state, 4);
+
+    scene.tell(memory, Charge.ofTask(7, new int[] {T}, new int[] {-1}, 1, asker.ref()));
+    age();
+
+    assertThat(whoWaits(state))
+        .containsExactly(
+            "the charge of thread 7, which reclaims to get room below memory.max of cgroup t,"
+                + " waits for the end of its batch");
+  }
+
+  private static List<String> whoWaits(MemoryState state) {
+    return state.whoWaits(thread -> "thread " + thread);
+  }
+
+  @Test
   void aChargeStallsUntilWritebackEnds() {
     MemoryState state = limitedTo(2);
     ActorRef<MemoryMessage> memory = filled(state, 2);
@@ -492,11 +511,14 @@ class MemoryTest {
     scene.runUntilIdle();
     assertThat(asker.unread()).isEmpty();
     assertThat(vma.unread().stream().filter(Unmap.class::isInstance)).hasSize(1);
+    assertThat(whoWaits(state))
+        .containsExactly("a charge without a task waits for the end of a write to swap");
 
     everyPageMeets(memory, Reference.OLD_WITH_SLOT, Fate.FREED);
     scene.tell(memory, new WritebackEnded(new int[] {0, 1}, new boolean[2]));
     scene.runUntilIdle();
 
+    assertThat(whoWaits(state)).isEmpty();
     assertThat(asker.next(Charged.class).frames()).hasSize(1);
     assertThat(state.groups().get(T).usage()).isEqualTo(1);
   }
@@ -634,6 +656,10 @@ class MemoryTest {
     scene.tell(memory, charge(ROOT, 1, MemoryMessage.NEVER_EVICTED));
     scene.runUntilIdle();
     assertThat(asker.unread()).isEmpty();
+    assertThat(whoWaits(state))
+        .containsExactly(
+            "a charge without a task waits for the end of another reclaim",
+            "kswapd waits for the end of its batch");
 
     everyPageMeets(memory, Reference.OLD_WITH_SLOT, Fate.FREED);
     cpus.answering(
@@ -694,6 +720,7 @@ class MemoryTest {
     scene.tell(memory, new PushOut(workload.ref()));
     scene.runUntilIdle();
     assertThat(workload.unread()).isEmpty();
+    assertThat(whoWaits(state)).containsExactly("thread -4 waits for the end of a write to swap");
 
     everyPageMeets(memory, Reference.OLD_WITH_SLOT, Fate.FREED);
     int[] written = IntStream.range(0, 70).toArray();
