@@ -38,7 +38,8 @@ sealed interface ChargeState {
    * It reclaims from one cgroup that is above {@code memory.high}, until that reclaim ends. A round
    * visits each such cgroup on the way to the root.
    *
-   * @param inRetry whether an earlier round has already asked for the whole debt
+   * @param inRetry whether this round asks for only {@code SWAP_CLUSTER_MAX} pages. In Linux, every
+   *     round after the first does. Here that holds only for a debt that is due after the charge.
    * @param fruitlessRounds the earlier rounds that freed nothing
    * @param progress whether the present round has freed a page
    */
@@ -62,7 +63,8 @@ sealed interface ChargeState {
   }
 
   /**
-   * Its task sleeps as the penalty of {@code memory.high}, until {@link Dispatched}.
+   * Its task sleeps as the penalty of {@code memory.high}, until {@link Dispatched}. A debt that is
+   * due before the charge never leads here, because the scheduler makes that task sleep later.
    *
    * @param number what it has reserved from {@link ReclaimJobs}, which orders it among the reclaims
    */

@@ -156,7 +156,10 @@ final class DirectReclaim {
     return jobs.underWay() > jobs.waitingForCpu() + waitingThreads.getAsInt();
   }
 
-  /** Marks the task of a charge as stalled for a cause, or ends its stall if that is null. */
+  /**
+   * Begins a memory stall of a charge's task ({@code psi_memstall_enter}), or ends it if the cause
+   * is null. This counts pressure, and is not the state {@link ChargeState.Stalled}.
+   */
   void stalls(PendingCharge charge, @Nullable Stall cause) {
     if (charge.stall == cause || charge.task == MemoryMessage.NO_TASK) {
       return;

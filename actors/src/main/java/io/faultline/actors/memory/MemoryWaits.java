@@ -80,6 +80,7 @@ final class MemoryWaits {
     reclaimers.add(new Reclaimer(event, wake));
   }
 
+  /** Lets the stalled charges try again. It wakes no owner from {@link #wakeOn}. */
   void announce(Event event) {
     // While pages are being written, a charge would only scan and wake kswapd, over and over.
     if (event != Event.RECLAIM_PAUSED
@@ -89,7 +90,7 @@ final class MemoryWaits {
     }
   }
 
-  /** Announces the end of writes. */
+  /** Announces the end of writes to the owners from {@link #wakeOn}, and then to the charges. */
   void announce(Event event, int pages) {
     for (Reclaimer each : reclaimers) {
       if (each.awaited == event) {

@@ -114,7 +114,7 @@ final class TryCharge {
     group.high().consume(charge.request.cpu(), pages);
   }
 
-  /** The label {@code done_restock}. */
+  /** The label {@code done_restock}. {@link MemoryHigh#refill} has its test of the limits. */
   private void done(PendingCharge charge) {
     direct.leave(charge);
     if (!overHigh.paysAfter(charge)) {
