@@ -27,6 +27,9 @@ record WhoWaits(MachineState state) {
                       name(task), page, vma.name(), slot(vma.table(), page), vma.awaitedBy(task)));
         }
       }
+      for (int page : vma.pagesAwaitedByZap()) {
+        clauses.add("the unmapping of " + vma.name() + " waits for the fault on page " + page);
+      }
     }
     for (Group group : state.memory.groups()) {
       if (group.full()) {
@@ -42,10 +45,11 @@ record WhoWaits(MachineState state) {
   }
 
   private String name(int thread) {
-    if (thread >= 0) {
-      return state.taskName(thread);
-    }
-    return thread == KernelThreads.PUSH_OUT ? "the setup phase" : "a writer to memory.reclaim";
+    return switch (thread) {
+      case KernelThreads.PUSH_OUT -> "the setup phase";
+      case KernelThreads.ZSWAP_WORKER -> "zswap's worker";
+      default -> thread >= 0 ? state.taskName(thread) : "a kernel thread or daemon";
+    };
   }
 
   private String slot(PageTable table, int page) {

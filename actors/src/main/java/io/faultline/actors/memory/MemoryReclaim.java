@@ -56,7 +56,7 @@ final class MemoryReclaim {
 
     @Override
     public String name(IntFunction<String> names) {
-      return names.apply(writer.thread);
+      return "a writer to memory.reclaim";
     }
 
     @Override

@@ -167,7 +167,6 @@ final class DoAnonymousPage {
     int pages = asked.others().length + 1;
     if (frames.length == 0) {
       newFolio(fault, pages, asked.askedAt());
-      zapping.goOn();
       return;
     }
     fault.thread().waitedForNewFrames(clock.now() - asked.askedAt());

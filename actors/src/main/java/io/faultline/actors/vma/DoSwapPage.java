@@ -192,7 +192,6 @@ final class DoSwapPage {
       swapCache.tell(new SwapCacheMessage.FreeEntries(fault.cpu(), new long[] {entry}));
     }
     fault.fail(served);
-    zapping.goOn();
   }
 
   /** Maps the other pages of a large folio, and then that of the fault. */

@@ -60,7 +60,6 @@ final class DoWpPage {
     table.reuse(fault.page());
     table.leaveFault(fault.page());
     finish.answerPresent(fault);
-    zapping.goOn();
   }
 
   /** {@code wp_page_copy}: asks for the new frame. The fault holds its pte. */

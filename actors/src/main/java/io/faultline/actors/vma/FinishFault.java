@@ -24,7 +24,6 @@ final class FinishFault {
   private final Tracepoints trace;
   private final PageTable table;
   private final VmaFaults faults;
-  private final ZapPteRange zapping;
   private final WorkAccount work;
   private final long runQuantumNanos;
   private final int slotsPerReturn;
@@ -32,12 +31,11 @@ final class FinishFault {
   private final VirtualClock clock;
   private final ActorRef<MemoryMessage> memory;
 
-  FinishFault(VmaFaults faults, ZapPteRange zapping, Vma.Surroundings outside) {
+  FinishFault(VmaFaults faults, Vma.Surroundings outside) {
     this.state = faults.state();
     this.trace = state.trace();
     this.table = state.table();
     this.faults = faults;
-    this.zapping = zapping;
     this.work = outside.work();
     this.runQuantumNanos = outside.runQuantumNanos();
     this.slotsPerReturn = outside.slotsPerReturn();
@@ -75,7 +73,6 @@ final class FinishFault {
     table.leaveFault(fault.page());
     fault.accessNew(frame);
     answer(fault, served);
-    zapping.goOn();
   }
 
   /** Ends the fault of a system call with an error. Its task continues. */

@@ -20,16 +20,13 @@ final class HeldFaults {
   private final PageTable table;
   private final VmaFaults faults;
   private final HandleMmFault handler;
-  private final ZapPteRange zapping;
   private final ActorRef<SwapCacheMessage> swapCache;
 
-  HeldFaults(
-      VmaFaults faults, HandleMmFault handler, ZapPteRange zapping, Vma.Surroundings outside) {
+  HeldFaults(VmaFaults faults, HandleMmFault handler, Vma.Surroundings outside) {
     this.state = faults.state();
     this.table = state.table();
     this.faults = faults;
     this.handler = handler;
-    this.zapping = zapping;
     this.swapCache = outside.swapCache();
   }
 
@@ -51,7 +48,6 @@ final class HeldFaults {
     table.leaveFault(fault.page());
     letPageGo(fault);
     faults.wakeFollowers(fault);
-    zapping.goOn();
   }
 
   private static void letPageGo(TaskFault fault) {

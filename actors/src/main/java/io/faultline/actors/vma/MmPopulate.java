@@ -5,6 +5,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.config.CpuCosts;
+import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.CondResched;
 import io.faultline.protocol.CpusMessage.Ready;
@@ -122,6 +123,11 @@ final class MmPopulate {
                 asked.cpu(),
                 state.recency().inFaultOf(thread),
                 self));
+  }
+
+  /** Whether this answers its own charge, and not that of a task's fault. */
+  boolean hasAsked(Charged charged) {
+    return charged.requestId() == thread;
   }
 
   /** Maps a batch of new pages and lets the time of all their faults pass at once. */

@@ -41,18 +41,16 @@ final class UnuseVma {
   private final VmaState state;
   private final PageTable table;
   private final VmaFaults faults;
-  private final ZapPteRange zapping;
   private final WorkAccount work;
   private final double lockScale;
   private final VirtualClock clock;
   private final ActorRef<SwapCacheMessage> swapCache;
   private final ActorRef<MemoryMessage> memory;
 
-  UnuseVma(VmaFaults faults, ZapPteRange zapping, Vma.Surroundings outside) {
+  UnuseVma(VmaFaults faults, Vma.Surroundings outside) {
     this.state = faults.state();
     this.table = state.table();
     this.faults = faults;
-    this.zapping = zapping;
     this.work = outside.work();
     this.lockScale = outside.lockScale();
     this.clock = outside.clock();
@@ -128,7 +126,6 @@ final class UnuseVma {
     long owedNanos = work.add(Work.MAP).settle(clock.now());
     unusePte(fault, swappedIn);
     unuseNext(fault.thread(), fault.walk(), owedNanos);
-    zapping.goOn();
   }
 
   /** Continues the walk after a page that could not be read. */
@@ -152,7 +149,6 @@ final class UnuseVma {
   void unusedInVain(UnuseFault fault, SwappedIn swappedIn) {
     unusePte(fault, swappedIn);
     fault.walk().report(Progress.NO_MEMORY, 0, fault.thread());
-    zapping.goOn();
   }
 
   /** Ends the walk: there is no memory for its present page. */
@@ -162,7 +158,6 @@ final class UnuseVma {
     fault.thread().endFault();
     faults.wakeFollowers(fault);
     fault.walk().report(Progress.NO_MEMORY, 0, fault.thread());
-    zapping.goOn();
   }
 
   /**

@@ -51,6 +51,7 @@ public final class VmaState implements ReadaheadObserver.States {
   private boolean beingCharged;
   private boolean poisons;
   private @Nullable PagesBySlot pagesBySlot;
+  private @Nullable ZapPteRange zapping;
 
   /**
    * A VMA or a tmpfs object without pages in memory.
@@ -303,6 +304,15 @@ public final class VmaState implements ReadaheadObserver.States {
   public @Nullable String awaitedBy(int task) {
     FaultInProgress fault = faultOf(task);
     return fault == null ? null : fault.state().awaited();
+  }
+
+  void zapping(ZapPteRange ofVma) {
+    zapping = ofVma;
+  }
+
+  /** The pages that cannot be unmapped until a fault or a swapoff lets them go. */
+  public List<Integer> pagesAwaitedByZap() {
+    return zapping == null ? List.of() : zapping.awaitedPages();
   }
 
   /** Whether a task needs its page for {@code read()}. */

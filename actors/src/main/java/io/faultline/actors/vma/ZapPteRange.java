@@ -47,7 +47,7 @@ final class ZapPteRange {
   private int unmappedCount;
 
   ZapPteRange(VmaState state, Vma.Surroundings outside) {
-
+    state.zapping(this);
     this.table = state.table();
     this.swapCache = outside.swapCache();
     this.memory = outside.memory();
@@ -101,8 +101,16 @@ final class ZapPteRange {
     return !unfinished.isEmpty();
   }
 
-  /** Retries the ranges in which swapoff or a fault held a page. */
-  void goOn() {
+  /** The pages for which ranges wait. */
+  List<Integer> awaitedPages() {
+    return unfinished.stream().flatMap(range -> range.pages.stream()).toList();
+  }
+
+  /**
+   * Retries the ranges in which swapoff or a fault held a page. The VMA calls this after each
+   * message, so whoever lets a pte go need not wake anybody.
+   */
+  void retryHeldPages() {
     if (waits()) {
       unfinished.removeIf(this::zap);
     }
