@@ -3,6 +3,7 @@ package io.faultline.actors.memory;
 import io.faultline.protocol.VirtualClock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,14 +45,12 @@ final class MemoryWaits {
     }
   }
 
-  private record Reclaimer(Event awaited, IntConsumer wake) {}
-
   private final Frames frames;
   private final long minWatermark;
   private final VirtualClock clock;
   private final ReclaimJobs jobs;
   private final Consumer<PendingCharge> retry;
-  private final List<Reclaimer> reclaimers = new ArrayList<>();
+  private final Map<Event, List<IntConsumer>> owners = new EnumMap<>(Event.class);
   private final ArrayDeque<PendingCharge> stalled = new ArrayDeque<>();
   private final Map<Integer, PendingCharge> throttled = new TreeMap<>();
 
@@ -77,27 +76,28 @@ final class MemoryWaits {
    * @param wake gets the number of pages that were written
    */
   void wakeOn(Event event, IntConsumer wake) {
-    reclaimers.add(new Reclaimer(event, wake));
+    owners.computeIfAbsent(event, any -> new ArrayList<>()).add(wake);
   }
 
-  /** Lets the stalled charges try again. It wakes no owner from {@link #wakeOn}. */
   void announce(Event event) {
+    announce(event, 0);
+  }
+
+  /**
+   * Wakes the reclaims that wait for an event, and then lets the stalled charges try again.
+   *
+   * @param pages how many were written, for the end of writes
+   */
+  void announce(Event event, int pages) {
+    for (IntConsumer owner : owners.getOrDefault(event, List.of())) {
+      owner.accept(pages);
+    }
     // While pages are being written, a charge would only scan and wake kswapd, over and over.
     if (event != Event.RECLAIM_PAUSED
         || frames.underWriteback() == 0
         || frames.free() > minWatermark) {
       retryStalled();
     }
-  }
-
-  /** Announces the end of writes to the owners from {@link #wakeOn}, and then to the charges. */
-  void announce(Event event, int pages) {
-    for (Reclaimer each : reclaimers) {
-      if (each.awaited == event) {
-        each.wake.accept(pages);
-      }
-    }
-    announce(event);
   }
 
   private void retryStalled() {
