@@ -87,7 +87,7 @@ class DocumentedCommandsCampaignTest {
   void theGuideShowsWhatTheHuntPrinted() throws IOException {
     assertThat(System.getProperty(PRINTED)).as("run .ci/validate hunt").isNotNull();
     String printed = Files.readString(Path.of(System.getProperty(PRINTED)));
-    isShown("docs/compare-and-sweep.md", "hunt", printed);
+    isShown("docs/bisect.md", "hunt", printed);
   }
 
   /** Checks or refreshes the output that a page shows for the command of a campaign. */

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Traces of 40 000 references to 2048 pages under exact LRU, with the experiment of
- * docs/reference/methods.md. An LRU of a few lines says what misses.
+ * Traces of 40 000 references to 2048 pages under exact LRU, with the experiment of docs/trace.md.
+ * An LRU of a few lines says what misses.
  */
 class ExactLruTest {
 
@@ -58,7 +58,7 @@ class ExactLruTest {
   }
 
   private static String experiment(Path trace) throws IOException {
-    String page = Files.readString(Path.of("../docs/reference/methods.md"));
+    String page = Files.readString(Path.of("../docs/trace.md"));
     return page.split("```hocon exact.conf", -1)[1].split("```", -1)[0].replace(
         "\"example:sort\"", "\"" + trace + "\"");
   }

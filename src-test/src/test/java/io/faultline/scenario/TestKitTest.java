@@ -96,7 +96,9 @@ class TestKitTest {
         "ReverseOrderTest"
       })
   void theTestInTheDocsIsThatOfTheSample(String sample) throws IOException {
-    String page = Files.readString(Path.of("../docs/java-tests.md"));
+    String page =
+        Files.readString(Path.of("../docs/java-tests.md"))
+            + Files.readString(Path.of("../docs/own-actors.md"));
     int start = page.indexOf("class " + sample + " {");
     assertThat(start).as("the place of %s in the guide", sample).isPositive();
     assertThat(Path.of("../docs/samples/own-heuristic/src/test/java/example", sample + ".java"))

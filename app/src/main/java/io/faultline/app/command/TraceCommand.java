@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "Runs the program under Valgrind and writes a trace for 'run', 'curve' and"
           + " 'advise'. Threads and child processes are included. Standard input, standard"
           + " output and signals are passed through. Requires x86-64 Linux, valgrind and"
-          + " gcc. See docs/experiments.md.",
+          + " gcc. See docs/trace.md.",
       "",
       "The program runs once, unless you pass --twice. Without --seconds or --twice, the system"
           + " time is measured and the user time is estimated."

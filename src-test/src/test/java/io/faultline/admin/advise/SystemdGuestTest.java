@@ -102,7 +102,7 @@ class SystemdGuestTest {
     String rule = "ACTION!=\"remove\", KERNEL==\"vda\", ATTR{queue/rotational}=\"0\"";
     String file = "/etc/systemd/system/swapfile.swap.d/udev.conf";
     String order = "[Unit]\nRequires=dev-vda.device\nAfter=dev-vda.device";
-    assertThat(Path.of("../docs/experiments.md")).content().contains(rule, file, order);
+    assertThat(Path.of("../docs/capture.md")).content().contains(rule, file, order);
     String persist =
         """
         printf '%%s\\n' '%s' '%s' >/etc/udev/rules.d/90-swap.rules

@@ -59,8 +59,8 @@ class Ghiti2026Test {
 
     MarkdownTable manual =
         new MarkdownTable(
-            Path.of("../docs/reference/zswap-and-zram.md"),
-            "### The zswap readahead bypass",
+            Path.of("../docs/evidence/zswap-and-zram.md"),
+            "## The zswap readahead bypass",
             Baseline.UPDATE);
     for (Cell cell : CELLS) {
       manual.hasRow(

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The two tests of threads that share readahead state, which docs/reference/readahead.md describes.
+ * The two tests of threads that share readahead state, which docs/evidence/readahead.md describes.
  * Each is also applied to the kernel against itself, because a test that the kernel fails says
  * nothing.
  */
@@ -82,8 +82,8 @@ class RecordedMixturesTest {
         .as("the metric collapsed")
         .isCloseTo(recorded, within(SHARE_TOLERANCE));
     new MarkdownTable(
-            Path.of("../docs/reference/readahead.md"),
-            "### Threads that share readahead state",
+            Path.of("../docs/evidence/readahead.md"),
+            "## Threads that share readahead state",
             Baseline.UPDATE)
         .hasRow(label, Math.round(100 * recorded), Math.round(100 * byFaults), heldOut);
   }
