@@ -1,0 +1,123 @@
+"""Makes MkDocs read pages that are written for a Git host, and makes the site work from a disk."""
+
+import json
+import logging
+import posixpath
+import re
+from collections import Counter
+from pathlib import Path
+from typing import Any
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.files import File, Files
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+HOME = "docs/README.md"
+
+# Code is matched too, so that nothing in it is taken for a link.
+CODE_OR_LINK = re.compile(
+    r"(?ms)^ *```.*?^ *```$|`[^`]+`|\[(?P<text>(?:`[^`]+`|[^]`[])+)]\((?P<path>[^):#]+)(?P<anchor>[^):]*)\)"
+)
+FENCE = re.compile(r"(?m)^```(?P<language>\w+) (?P<note>\S+)$")
+HEADING_OR_ENTRY = re.compile(r"(?m)^(?P<level>###?) (?P<heading>.+)|^[|*] \[(?P<title>[^]]+)]\((?P<path>[^)#]+)\)")
+UNUSED_ASSET = re.compile(r"\.map$|/lunr/|/workers/")
+
+log = logging.getLogger("mkdocs.hook")
+
+
+def navigation() -> list[Any]:
+    """A heading of the home page is a section. The link that starts a row or an item is one of its pages."""
+    top: list[Any] = [{"Home": HOME}]
+    section = entries = top
+    for line in HEADING_OR_ENTRY.finditer((CHECKOUT / HOME).read_text()):
+        if line["heading"]:
+            entries = []
+            (top if line["level"] == "##" else section).append({line["heading"]: entries})
+            if line["level"] == "##":
+                section = entries
+        else:
+            entries.append({line["title"]: target(HOME, line["path"])})
+    return top
+
+
+def target(page: str, link: str) -> str:
+    return posixpath.normpath(posixpath.join(posixpath.dirname(page), link))
+
+
+def suffix(path: str) -> str:
+    """A browser shows a text file, but would download a patch or a source file."""
+    return "" if path.endswith((".md", ".png", ".svg", ".txt")) else ".txt"
+
+
+def site_file(path: str, config: MkDocsConfig) -> File:
+    """Keeps the path in the checkout as the file's source, so that MkDocs can resolve links that leave docs/."""
+    place = path.removeprefix("docs/") if path.startswith("docs/") else "source/" + path
+    file = File(place + suffix(path), str(CHECKOUT), config.site_dir, use_directory_urls=False)
+    file.src_uri, file.abs_src_path = path + suffix(path), str(CHECKOUT / path)
+    return file
+
+
+def on_files(files: Files, config: MkDocsConfig) -> Files:
+    """The site has the theme and all files that links lead to from the home page, so it needs nothing around it."""
+    config["nav"] = navigation()
+    paths = [HOME]
+    for page in paths:
+        if page.endswith(".md"):
+            for link in CODE_OR_LINK.finditer((CHECKOUT / page).read_text()):
+                if link["path"] and (path := target(page, link["path"])) not in paths and (CHECKOUT / path).is_file():
+                    paths.append(path)
+    for file in files.documentation_pages():
+        if "docs/" + file.src_uri not in paths:
+            log.warning("No link leads to docs/%s.", file.src_uri)
+
+    theme = [file for file in files if file.url.startswith("assets/") and not UNUSED_ASSET.search(file.url)]
+    return Files([*theme, *(site_file(path, config) for path in paths)])
+
+
+def on_env(env: object, config: MkDocsConfig, files: Files) -> None:
+    config.theme.static_templates.clear()  # The page for errors and the site map need a server.
+
+
+def on_page_markdown(markdown: str, page: Any, config: MkDocsConfig, files: Files) -> str:
+    seen: Counter[str] = Counter()
+
+    def anchor(heading: str, separator: str) -> str:
+        """A Git host keeps repeated hyphens, and numbers repeated headings."""
+        name = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", separator)
+        seen[name] += 1
+        return name if seen[name] == 1 else f"{name}-{seen[name] - 1}"
+
+    def linked(link: re.Match[str]) -> str:
+        """The site has no page for a directory, so it shows the path."""
+        if not link["path"]:
+            return link[0]
+        path = target(page.file.src_uri, link["path"])
+        if not (CHECKOUT / path).is_dir():
+            return f"[{link['text']}]({link['path']}{suffix(path)}{link['anchor']})"
+        return f"`{path}/`" if path.endswith(link["text"].strip("`/")) else f"{link['text']} (`{path}/`)"
+
+    def titled(fence: re.Match[str]) -> str:
+        """The word after the language is a file that the reader must save, or a mark for the tests."""
+        note = fence["note"]
+        if note == "slow" or note.startswith("campaign="):
+            note = "This takes a while"
+        elif note == "varies":
+            note = "The numbers depend on the host"
+        return f'```{fence["language"]} title="{note}"'
+
+    config["mdx_configs"]["toc"]["slugify"] = anchor
+    return FENCE.sub(titled, CODE_OR_LINK.sub(linked, markdown))
+
+
+def on_post_build(config: MkDocsConfig) -> None:
+    """Turns the index into a script for search.js. It has each page twice, as a whole and in sections."""
+    file = Path(config.site_dir, "search/search_index.json")
+    index = json.loads(file.read_text())
+    titles = {entry["location"]: entry["title"] for entry in index["docs"]}
+    index["docs"] = [
+        {**entry, "page": titles[path], "rank": 0.5 if path.startswith(("source/", "upgrading")) else 1}
+        for entry in index["docs"]
+        if (path := entry["location"].partition("#")[0]) != entry["location"]
+    ]
+    file.with_name("index.js").write_text(f"const searchIndex = {json.dumps(index)};\n")
+    file.unlink()

@@ -1,0 +1,62 @@
+// Replaces the theme's search engine, which takes seconds to index this manual after each page load, and cannot find
+// a key such as vm.page-cluster. This one scans the text for each word of the query, exactly as it is typed.
+
+function searchWorker() {
+  const [SETUP, READY, RESULT] = [0, 1, 3]; // the theme's types of message
+  const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+  const count = (text, pattern) => text.match(pattern)?.length ?? 0;
+  const anywhere = (words) => new RegExp(words.map((word) => word.replace(/\W/g, "\\$&")).join("|"), "gi");
+  let sections = [];
+
+  /** The sections that have all words, grouped by page, with the best first. */
+  function find(query) {
+    const words = query.split(/[\s"]+/).filter(Boolean);
+    if (words.length === 0) return [];
+    const patterns = words.map((word) => anywhere([word]));
+    const phrase = anywhere([words.join(" ")]);
+    const any = new RegExp(`(${anywhere(words).source})`, "i");
+    const marked = (text) =>
+      text.split(any).map((part, i) => (i % 2 ? `<mark>${escaped(part)}</mark>` : escaped(part))).join("");
+
+    // A word counts most in a heading, and each repetition in the text counts less, above all in a long text.
+    const weight = ({ page, title, text }, pattern) => {
+      const hits = count(text, pattern);
+      const inHeadings = (count(title, pattern) ? 1.5 : 0) + (count(page, pattern) ? 0.5 : 0);
+      return inHeadings + hits / (hits + 1 + text.length / 5000);
+    };
+    const excerpt = (text) => {
+      const hit = text.search(count(text, phrase) ? phrase : any);
+      const start = text.lastIndexOf(" ", hit - 40) + 1;
+      return (start ? "... " : "") + marked(text.slice(start, start + 160)) + (start + 160 < text.length ? " ..." : "");
+    };
+
+    const terms = Object.fromEntries(words.map((word) => [word, true]));
+    const found = sections
+      .map((section) => ({ section, weights: patterns.map((pattern) => weight(section, pattern)) }))
+      .filter(({ weights }) => weights.every(Boolean))
+      .map(({ section, weights }) => ({
+        section,
+        score: section.rank * weights.reduce((sum, each) => sum + each, weight(section, phrase)),
+      }))
+      .sort((a, b) => b.score - a.score);
+    const pages = new Map();
+    for (const { section: { location, page, title, text }, score } of found) {
+      const file = location.split("#")[0];
+      if (!pages.has(file)) pages.set(file, [{ location: file, title: marked(page), text: "", score, terms }]);
+      pages.get(file).push({ location, title: marked(title), text: excerpt(text), score, terms });
+    }
+    return [...pages.values()];
+  }
+
+  self.onmessage = ({ data: { type, data } }) => {
+    if (type === SETUP) sections = data.docs;
+    self.postMessage(type === SETUP ? { type: READY } : { type: RESULT, data: { items: find(data) } });
+  };
+}
+
+// The theme reads this variable. A page from a disk may neither fetch the index nor start a worker from a file.
+var __search = {
+  index: Promise.resolve(searchIndex),
+  transform: (query) => query.trim(),
+  worker: URL.createObjectURL(new Blob([`(${searchWorker})()`])),
+};
