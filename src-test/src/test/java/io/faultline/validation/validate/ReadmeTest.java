@@ -42,20 +42,22 @@ class ReadmeTest {
 
   @Test
   void theOutputShownIsWhatTheProgramPrints() throws IOException {
-    String shown = Files.readString(README).split("```text", -1)[1].split("```", -1)[0];
-
     Typed run;
     System.setProperty(Terminal.SCREEN, "true");
     try {
-      run = typed("run", "trap");
+      run = typed(block("sh").strip().replace("./faultline ", "").split(" "));
     } finally {
       System.clearProperty(Terminal.SCREEN);
     }
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out().lines().map(String::stripTrailing))
-        .as("what ./faultline run trap prints; README.md shows what it printed once")
-        .containsSubsequence(lines(shown));
+        .as("what the first command prints; README.md shows what it printed once")
+        .containsSubsequence(lines(block("text")));
+  }
+
+  private static String block(String language) throws IOException {
+    return Files.readString(README).split("```" + language, -1)[1].split("```", -1)[0];
   }
 
   @Tag("integration")
