@@ -54,7 +54,7 @@ class StoredErrorsTest {
   void thePagesShowTheLargestErrorOfEachCause() throws IOException {
     List<KnownError> errors = KnownError.read(KnownError.TABLE);
     List<String> pages = new ArrayList<>();
-    for (Path page : files("../docs/reference", ".md")) {
+    for (Path page : files("../docs/evidence", ".md")) {
       String name = page.getFileName().toString().replace(".md", "");
       Matcher shown =
           Pattern.compile(Pattern.quote(HEAD) + "(\\|.*\n)*").matcher(Files.readString(page));
