@@ -45,7 +45,12 @@ class FrozenPatternsTest {
       assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
       assertThat(process.exitValue()).as(Files.readString(log)).isZero();
       assertThat(Files.readString(log))
-          .contains("checked 0fa7fcd7", "checked 50d9aec2", "checked 9dda3a17", "checked 8e2acd14");
+          .contains(
+              "checked 0fa7fcd7",
+              "checked 50d9aec2",
+              "checked 9dda3a17",
+              "checked 8e2acd14",
+              "checked 64f805b1");
     } finally {
       process.destroyForcibly();
     }
