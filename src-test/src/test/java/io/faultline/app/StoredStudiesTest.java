@@ -73,6 +73,28 @@ class StoredStudiesTest {
         .hasSameBinaryContentAs(RELEASED.resolve(name).resolve("search.jsonl"));
   }
 
+  /** These get a notice on their model only once a later release has changed it. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "0.6.0/hunt | --good 6.17 --bad 6.17,rules.prefer-nonfull-clusters=true --workloads 4"
+            + " --refinements 1 --seeds 3 --metric time | Bisection confirmed 1 cause",
+        "0.6.0/loss | --base kernel=6.12 --patched rules.plug-tries-oldest=true"
+            + " --patched kernel=6.12 --workloads 1 --refinements 0 --seeds 2 | better on 1",
+        "0.6.0/readahead | --workloads 1 --refinements 0 --seeds 1 | 3.73 s"
+      })
+  void aSearchIsShownFromItsLog(String name, String options, String answer) throws IOException {
+    restore(name);
+
+    Typed search = succeeds("search " + options + " --out " + out);
+
+    assertThat(search.out()).contains(answer);
+    assertThat(search.err()).contains("using the stored results");
+    assertThat(out.resolve("search.jsonl"))
+        .hasSameBinaryContentAs(RELEASED.resolve(name).resolve("search.jsonl"));
+  }
+
   @Test
   void aHuntWithAnotherValueOfASplitRuleIsStillRefused() throws IOException {
     restore("0.4.0/split-rule");
@@ -84,10 +106,11 @@ class StoredStudiesTest {
   }
 
   /** This fails if a rule is split or renamed without its former name. */
-  @Test
-  void eachRuleOfTheReleaseIsFoundInALog() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"0.5.0", "0.6.0"})
+  void eachRuleOfTheReleaseIsFoundInALog(String release) throws IOException {
     List<String> keys = KernelRule.all().stream().map(KernelRule::key).toList();
-    for (String setting : Files.readAllLines(RELEASED.resolve("0.5.0/rules.txt"))) {
+    for (String setting : Files.readAllLines(RELEASED.resolve(release).resolve("rules.txt"))) {
       // A text that is not understood keeps its first setting, which otherwise changes nothing.
       String known = KernelChoice.retyped("6.12,patches.retry-under-vma-lock=false," + setting);
 
@@ -120,15 +143,51 @@ class StoredStudiesTest {
     assertThat(report.err()).contains("may differ");
   }
 
-  @Test
-  void itsJournalGivesTheSameRowsAgain() throws IOException {
-    restore("0.5.0/sweep");
+  /** The journal of 0.6.0 is that of a sweep which has grown, and so renumbered its runs. */
+  @ParameterizedTest
+  @CsvSource({"0.5.0, 8 of 8", "0.6.0, 16 of 16"})
+  void aJournalGivesTheSameRowsAgain(String release, String runs) throws IOException {
+    Path stored = RELEASED.resolve(release);
+    restore(release + "/sweep");
     Files.delete(out.resolve("results.csv"));
 
-    Typed sweep = succeeds("sweep " + RELEASED.resolve("0.5.0/sweep.conf") + " --out " + out);
+    Typed sweep = succeeds("sweep " + stored.resolve("sweep.conf") + " --out " + out);
 
-    assertThat(sweep.err()).contains("8 of 8 runs are already done");
+    assertThat(sweep.err()).contains(runs + " runs are already done");
     assertThat(out.resolve("results.csv"))
-        .hasSameTextualContentAs(RELEASED.resolve("0.5.0/sweep/results.csv"));
+        .hasSameTextualContentAs(stored.resolve("sweep/results.csv"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.6.0/sweep", "0.6.0/parts"})
+  void aSweepKeepsTheNamesOfItsValuesAndItsMissedLayouts(String name) throws IOException {
+    restore(name);
+
+    assertThat(succeeds("report " + out).out())
+        .contains("16 runs: 8 combinations, 2 seeds", "per thread", "4.69 ms")
+        .contains("In 16 of 16 runs, intersperse did not give the stated layout");
+    assertThat(
+            succeeds("report " + out + " --map page-cluster,intersperse --along readahead").out())
+        .contains("cluster / per thread", "long", "0.78");
+  }
+
+  @Test
+  void oneOfTwoPartsIsReportedAsUnfinished() throws IOException {
+    restore("0.6.0/parts");
+    Files.delete(out.resolve("parts/2-of-2.jsonl"));
+
+    Typed report = typed("report", out.toString());
+
+    assertThat(report.exitCode()).isEqualTo(2);
+    assertThat(report.out()).contains("8 of 16 runs are done", "4.44 ms");
+  }
+
+  /** The class that listed those pages is not on the class path. */
+  @Test
+  void anEventLogWithListsOfPagesIsExplained() {
+    Typed explain =
+        succeeds("explain " + RELEASED.resolve("0.6.0/events.jsonl.gz") + " --task p.scan");
+
+    assertThat(explain.out()).contains("3 readahead decisions", "5.67 pages", "earned 9 hits");
   }
 }
