@@ -25,8 +25,6 @@ class CommandReferenceTest {
 
       <!-- Generated from the help texts. Edit those, then run CommandReferenceTest with -Dfaultline.test.update=true. -->
 
-      [Index of the manual](../README.md)
-
       This page has the `--help` of every command. The options in the first section apply to all commands.
       """;
 
