@@ -14,7 +14,6 @@ theme:
   custom_dir: packaging/manual/theme
   font: false # The theme would load its fonts from another host.
   features:
-    - navigation.sections
     - search.highlight
   palette:
     primary: blue grey

@@ -22,7 +22,8 @@ FENCE = re.compile(r"(?m)^```(?P<language>\w+) (?P<note>\S+)$")
 HEADING_OR_ENTRY = re.compile(r"(?m)^(?P<level>###?) (?P<heading>.+)|^[|*] \[(?P<title>[^]]+)]\((?P<path>[^)#]+)\)")
 UNUSED_ASSET = re.compile(r"\.map$|/lunr/|/workers/")
 
-log = logging.getLogger("mkdocs.hook")
+log = logging.getLogger("mkdocs")
+log.setLevel(logging.WARNING)  # MkDocs would list each page that is not in the navigation. Its --quiet hides warnings.
 
 
 def navigation() -> list[Any]:
@@ -42,6 +43,10 @@ def navigation() -> list[Any]:
 
 def target(page: str, link: str) -> str:
     return posixpath.normpath(posixpath.join(posixpath.dirname(page), link))
+
+
+def path_as_text(link: re.Match[str], path: str) -> str:
+    return f"`{path}`" if path.endswith(link["text"].strip("`/")) else f"{link['text']} (`{path}`)"
 
 
 def suffix(path: str) -> str:
@@ -94,7 +99,7 @@ def on_page_markdown(markdown: str, page: Any, config: MkDocsConfig, files: File
         path = target(page.file.src_uri, link["path"])
         if not (CHECKOUT / path).is_dir():
             return f"[{link['text']}]({link['path']}{suffix(path)}{link['anchor']})"
-        return f"`{path}/`" if path.endswith(link["text"].strip("`/")) else f"{link['text']} (`{path}/`)"
+        return path_as_text(link, path)
 
     def titled(fence: re.Match[str]) -> str:
         """The word after the language is a file that the reader must save, or a mark for the tests."""
@@ -109,13 +114,22 @@ def on_page_markdown(markdown: str, page: Any, config: MkDocsConfig, files: File
     return FENCE.sub(titled, CODE_OR_LINK.sub(linked, markdown))
 
 
+def rank(page: str) -> float:
+    """A search lists the definition of a name first, and notes and history last."""
+    if re.match(r"reference/(commands|glossary|keys|metrics|presets)", page):
+        return 1.4
+    if re.match(r"evidence/|findings/", page):
+        return 0.8
+    return 0.5 if re.match(r"source/|upgrading", page) else 1
+
+
 def on_post_build(config: MkDocsConfig) -> None:
     """Turns the index into a script for search.js. It has each page twice, as a whole and in sections."""
     file = Path(config.site_dir, "search/search_index.json")
     index = json.loads(file.read_text())
     titles = {entry["location"]: entry["title"] for entry in index["docs"]}
     index["docs"] = [
-        {**entry, "page": titles[path], "rank": 0.5 if path.startswith(("source/", "upgrading")) else 1}
+        {**entry, "page": titles[path], "rank": rank(path)}
         for entry in index["docs"]
         if (path := entry["location"].partition("#")[0]) != entry["location"]
     ]

@@ -13,3 +13,4 @@ import "./swap-map";
 import "./tour";
 import "./advise";
 import "./bottlenecks";
+import "./manual";

@@ -1,0 +1,16 @@
+/** The manual's site, opened from a disk. The harness fails a test that asks another host for anything. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkout, folder, page, typed, visit } from "./harness";
+
+test("a search in the manual finds a key, without a server", async () => {
+  typed(`'${checkout}/packaging/manual/build' manual`);
+  await visit(`file://${folder}/manual/findings/readahead-trap/index.html`);
+
+  await page.getByRole("textbox", { name: "Search" }).pressSequentially("vm.dirty_background_ratio");
+  await page.locator('a[href*="reference/keys.html?h=vm.dirty_background_ratio#machine"]').click();
+
+  await page.waitForURL(`file://${folder}/manual/reference/keys.html?*`);
+  assert.match(await page.locator("article h1").first().innerText(), /^Key reference/);
+});
