@@ -19,6 +19,7 @@ CODE_OR_LINK = re.compile(
     r"(?ms)^ *```.*?^ *```$|`[^`]+`|\[(?P<text>(?:`[^`]+`|[^]`[])+)]\((?P<path>[^):#]+)(?P<anchor>[^):]*)\)"
 )
 FENCE = re.compile(r"(?m)^```(?P<language>\w+) (?P<note>\S+)$")
+CODE_OR_NESTED_ITEM = re.compile(r"(?ms)(^ *```.*?^ *```$)|^ {2,3}(?=(?:\*|\d+\.) )")
 HEADING_OR_ENTRY = re.compile(r"(?m)^(?P<level>###?) (?P<heading>.+)|^[|*] \[(?P<title>[^]]+)]\((?P<path>[^)#]+)\)")
 UNUSED_ASSET = re.compile(r"\.map$|/lunr/|/workers/")
 
@@ -111,6 +112,7 @@ def on_page_markdown(markdown: str, page: Any, config: MkDocsConfig, files: File
         return f'```{fence["language"]} title="{note}"'
 
     config["mdx_configs"]["toc"]["slugify"] = anchor
+    markdown = CODE_OR_NESTED_ITEM.sub(lambda found: found[1] or "    ", markdown)  # MkDocs needs four spaces.
     return FENCE.sub(titled, CODE_OR_LINK.sub(linked, markdown))
 
 

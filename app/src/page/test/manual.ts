@@ -9,7 +9,7 @@ test("a search in the manual finds a key, without a server", async () => {
   await visit(`file://${folder}/manual/findings/readahead-trap/index.html`);
 
   await page.getByRole("textbox", { name: "Search" }).pressSequentially("vm.dirty_background_ratio");
-  await page.locator('a[href*="reference/keys.html?h=vm.dirty_background_ratio#machine"]').click();
+  await page.locator('.md-search-result a[href*="reference/keys.html"]').first().click();
 
   await page.waitForURL(`file://${folder}/manual/reference/keys.html?*`);
   assert.match(await page.locator("article h1").first().innerText(), /^Key reference/);

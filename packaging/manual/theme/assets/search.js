@@ -22,7 +22,7 @@ function searchWorker() {
     const weight = ({ page, title, text }, pattern) => {
       const hits = count(text, pattern);
       const inHeadings = (count(title, pattern) ? 1.5 : 0) + (count(page, pattern) ? 0.5 : 0);
-      return inHeadings + hits / (hits + 1 + text.length / 5000);
+      return inHeadings + hits / (hits + 1 + Math.min(1, text.length / 5000));
     };
     const excerpt = (text) => {
       const hit = text.search(count(text, phrase) ? phrase : any);
