@@ -57,7 +57,9 @@ const troubles: string[] = [];
 page.setDefaultTimeout(40_000);
 page.on("pageerror", (error) => troubles.push(error.message));
 page.on("console", (message) => /Content Security/.test(message.text()) && troubles.push(message.text()));
-const isOwn = (url: string) => url.includes(`${address}`) || url.startsWith(`file://${folder}/`);
+// A blob that a page on the disk has made has the origin "null".
+const isOwn = (url: string) =>
+  url.includes(`${address}`) || url.startsWith(`file://${folder}/`) || url.startsWith("blob:null/");
 page.on("request", (request) => isOwn(request.url()) || troubles.push(request.url()));
 afterEach(() => assert.deepEqual(troubles.splice(0), []));
 after(async () => {
