@@ -22,8 +22,8 @@ class PresetReferenceTest {
 
       <!-- Generated from the output of list. Edit a file's first comment, then run PresetReferenceTest with -Dfaultline.test.update=true. -->
 
-      Faultline bundles experiments and studies, which you give to a command by name instead of a file. `faultline list` prints these
-      descriptions, and `faultline show NAME` prints a definition that you can save and edit.
+      Faultline bundles experiments and studies, which you give to a command by name instead of a file. The command `list` prints these
+      descriptions, and `show` prints a definition that you can save and edit.
 
       A *preset* is one experiment. A *curve* varies an experiment along an axis, and a *sweep* runs a grid of its variants. A *suite* is a
       set of workloads on which to try one change. A *published benchmark* repeats a table from the kernel's mailing lists or commits, and a
