@@ -1,5 +1,6 @@
 """Makes MkDocs read pages that are written for a Git host, and makes the site work from a disk."""
 
+import html
 import json
 import logging
 import posixpath
@@ -22,6 +23,11 @@ FENCE = re.compile(r"(?m)^```(?P<language>\w+) (?P<note>\S+)$")
 CODE_OR_NESTED_ITEM = re.compile(r"(?ms)(^ *```.*?^ *```$)|^ {2,3}(?=(?:\*|\d+\.) )")
 HEADING_OR_ENTRY = re.compile(r"(?m)^(?P<level>###?) (?P<heading>.+)|^[|*] \[(?P<title>[^]]+)]\((?P<path>[^)#]+)\)")
 UNUSED_ASSET = re.compile(r"\.map$|/lunr/|/workers/")
+HEADING_OR_ROW = re.compile(r"(?s)<h\d[^>]*>(?P<heading>.*?)<a class=\"headerlink|<tr>(?P<row>.*?)</tr>")
+LONG_CELL = re.compile(r"<td>(?=(?:(?!</td>).){150})")
+DEFINING_PAGES = ("reference/glossary.html", "reference/keys.html")
+
+definitions: list[dict[str, Any]] = []  # the entries that on_page_content adds to the search index
 
 log = logging.getLogger("mkdocs")
 log.setLevel(logging.WARNING)  # MkDocs would list each page that is not in the navigation. Its --quiet hides warnings.
@@ -116,9 +122,39 @@ def on_page_markdown(markdown: str, page: Any, config: MkDocsConfig, files: File
     return FENCE.sub(titled, CODE_OR_LINK.sub(linked, markdown))
 
 
+def plain(markup: str) -> str:
+    return html.unescape(re.sub(r"<[^>]*>", "", markup.replace("<br>", " "))).strip()
+
+
+def on_page_content(content: str, page: Any, config: MkDocsConfig, files: Files) -> str:
+    """Gives each row that defines a term or a key an anchor, so that a search for its name leads to the row."""
+    heading = ""
+    columns: list[str] = []
+
+    def anchored(found: re.Match[str]) -> str:
+        nonlocal heading, columns
+        if found["heading"]:
+            heading = plain(found["heading"])
+            return found[0]
+        cells = [plain(cell) for cell in re.findall(r"(?s)<t[dh]\b[^>]*>(.*?)</t[dh]>", found["row"])]
+        if "</th>" in found["row"]:
+            columns = cells
+        if cells is columns or columns[-1] != "Meaning":
+            return found[0]
+        names = [cell for column, cell in zip(columns, cells) if cell and column in ("Term", "Key", "Linux equivalent")]
+        anchor = f"row-{len(definitions)}"
+        title = ", ".join(dict.fromkeys(names)) + (f" ({heading})" if columns[0] == "Key" else "")
+        definitions.append({"location": f"{page.url}#{anchor}", "title": title, "text": cells[-1], "names": names})
+        return f'<tr id="{anchor}">{found["row"]}</tr>'
+
+    if page.url in DEFINING_PAGES:
+        content = HEADING_OR_ROW.sub(anchored, content)
+    return LONG_CELL.sub('<td class="long">', content)
+
+
 def rank(page: str) -> float:
     """A search lists the definition of a name first, and notes and history last."""
-    if re.match(r"reference/(commands|glossary|keys|metrics|presets)", page):
+    if re.match(r"reference/(commands|keys|metrics|presets)", page):
         return 1.4
     if re.match(r"evidence/|findings/", page):
         return 0.8
@@ -132,7 +168,7 @@ def on_post_build(config: MkDocsConfig) -> None:
     titles = {entry["location"]: entry["title"] for entry in index["docs"]}
     index["docs"] = [
         {**entry, "page": titles[path], "rank": rank(path)}
-        for entry in index["docs"]
+        for entry in index["docs"] + definitions
         if (path := entry["location"].partition("#")[0]) != entry["location"]
     ]
     file.with_name("index.js").write_text(f"const searchIndex = {json.dumps(index)};\n")

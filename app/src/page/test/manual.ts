@@ -14,3 +14,14 @@ test("a search in the manual finds a key, without a server", async () => {
   await page.waitForURL(`file://${folder}/manual/reference/keys.html?*`);
   assert.match(await page.locator("article h1").first().innerText(), /^Key reference/);
 });
+
+test("a question about a Linux name leads to the row of its key", async () => {
+  await visit(`file://${folder}/manual/index.html`);
+
+  await page.getByRole("textbox", { name: "Search" }).fill("What is vm.page_cluster?");
+  await page.keyboard.press("End");
+  await page.locator('.md-search-result a[href*="#"]').first().click();
+
+  await page.waitForURL(`file://${folder}/manual/reference/keys.html?*`);
+  assert.match(await page.locator("tr:target").innerText(), /^page-cluster\s/);
+});

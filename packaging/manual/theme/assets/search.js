@@ -1,19 +1,36 @@
 // Replaces the theme's search engine, which takes seconds to index this manual after each page load, and cannot find
-// a key such as vm.page-cluster. This one scans the text for each word of the query, exactly as it is typed.
+// a key such as vm.page-cluster. This one scans the text for each word of the query, with its punctuation.
 
 function searchWorker() {
   const [SETUP, READY, RESULT] = [0, 1, 3]; // the theme's types of message
   const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   const count = (text, pattern) => text.match(pattern)?.length ?? 0;
-  const anywhere = (words) => new RegExp(words.map((word) => word.replace(/\W/g, "\\$&")).join("|"), "gi");
+  const MAX_QUERY = 200; // characters
+  const FILLER = /^(a|an|and|are|can|do|does|for|how|i|in|is|it|my|of|on|or|the|to|versus|vs\.?|what|which|with)$/i;
+  /** A plural also finds its singular, and a hyphen and an underscore find each other, as in the names of sysctls. */
+  const spellings = (word) =>
+    word
+      .replace(/[^\w-]/g, "\\$&")
+      .replace(/[-_]/g, "[-_]")
+      .replace(/(?<=[a-z]{3})ies$/i, "(?:y|ies)")
+      .replace(/(?<=ss|ch|sh|x)es$/i, "(?:e|es)?")
+      .replace(/(?<=[a-z]{2}[a-rt-z])s$/i, "s?");
+  const anywhere = (words) => new RegExp(words.map(spellings).join("|"), "gi");
   let sections = [];
 
   /** The sections that have all words, grouped by page, with the best first. */
   function find(query) {
-    const words = query.split(/[\s"]+/).filter(Boolean);
-    if (words.length === 0) return [];
+    const typed = query
+      .slice(0, MAX_QUERY)
+      .split(/[\s"`]+/)
+      .map((word) => word.replace(/(?<=\w)(\(\))?[?,.]?$/, ""))
+      .filter(Boolean);
+    if (typed.length === 0) return [];
+    const telling = typed.filter((word) => !FILLER.test(word));
+    const words = telling.length ? telling : typed;
     const patterns = words.map((word) => anywhere([word]));
-    const phrase = anywhere([words.join(" ")]);
+    const phrase = anywhere([typed.join(" ")]);
+    const name = new RegExp(`^${spellings(words.join(" "))}$`, "i");
     const any = new RegExp(`(${anywhere(words).source})`, "i");
     const marked = (text) =>
       text.split(any).map((part, i) => (i % 2 ? `<mark>${escaped(part)}</mark>` : escaped(part))).join("");
@@ -31,7 +48,12 @@ function searchWorker() {
     };
 
     const terms = Object.fromEntries(words.map((word) => [word, true]));
+    // A row that defines a term or a key is found only by its whole name, and then comes before all sections.
+    const definitions = sections
+      .filter(({ names }) => names?.some((each) => name.test(each)))
+      .map((section, i) => ({ section, score: 1000 - i }));
     const found = sections
+      .filter(({ names }) => !names)
       .map((section) => ({ section, weights: patterns.map((pattern) => weight(section, pattern)) }))
       .filter(({ weights }) => weights.every(Boolean))
       .map(({ section, weights }) => ({
@@ -40,7 +62,7 @@ function searchWorker() {
       }))
       .sort((a, b) => b.score - a.score);
     const pages = new Map();
-    for (const { section: { location, page, title, text }, score } of found) {
+    for (const { section: { location, page, title, text }, score } of [...definitions, ...found]) {
       const file = location.split("#")[0];
       if (!pages.has(file)) pages.set(file, [{ location: file, title: marked(page), text: "", score, terms }]);
       pages.get(file).push({ location, title: marked(title), text: excerpt(text), score, terms });
