@@ -25,3 +25,13 @@ test("a question about a Linux name leads to the row of its key", async () => {
   await page.waitForURL(`file://${folder}/manual/reference/keys.html?*`);
   assert.match(await page.locator("tr:target").innerText(), /^page-cluster\s/);
 });
+
+test("a word that the manual lacks does not hide the sections with the other words", async () => {
+  await visit(`file://${folder}/manual/index.html`);
+
+  await page.getByRole("textbox", { name: "Search" }).fill("job array xyzzy");
+  await page.keyboard.press("End");
+
+  const result = page.locator('.md-search-result a[href*="job-arrays.html"][href*="#"]').first();
+  assert.match(await result.innerText(), /Missing:\s+xyzzy/);
+});

@@ -6,6 +6,7 @@ function searchWorker() {
   const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   const count = (text, pattern) => text.match(pattern)?.length ?? 0;
   const MAX_QUERY = 200; // characters
+  const FEW = 5; // sections
   const FILLER = /^(a|an|and|are|can|do|does|for|how|i|in|is|it|my|of|on|or|the|to|versus|vs\.?|what|which|with)$/i;
   /** A plural also finds its singular, and a hyphen and an underscore find each other, as in the names of sysctls. */
   const spellings = (word) =>
@@ -18,7 +19,10 @@ function searchWorker() {
   const anywhere = (words) => new RegExp(words.map(spellings).join("|"), "gi");
   let sections = [];
 
-  /** The sections that have all words, grouped by page, with the best first. */
+  /**
+   * The sections that have all words, grouped by page, with the best first. If they are few, those that lack one word
+   * follow, because a reader does not know which words the manual uses. The theme names the missing word.
+   */
   function find(query) {
     const typed = query
       .slice(0, MAX_QUERY)
@@ -47,22 +51,27 @@ function searchWorker() {
       return (start ? "... " : "") + marked(text.slice(start, start + 160)) + (start + 160 < text.length ? " ..." : "");
     };
 
-    const terms = Object.fromEntries(words.map((word) => [word, true]));
     // A row that defines a term or a key is found only by its whole name, and then comes before all sections.
     const definitions = sections
       .filter(({ names }) => names?.some((each) => name.test(each)))
       .map((section, i) => ({ section, score: 1000 - i }));
-    const found = sections
+    const weighed = sections
       .filter(({ names }) => !names)
-      .map((section) => ({ section, weights: patterns.map((pattern) => weight(section, pattern)) }))
-      .filter(({ weights }) => weights.every(Boolean))
-      .map(({ section, weights }) => ({
-        section,
-        score: section.rank * weights.reduce((sum, each) => sum + each, weight(section, phrase)),
-      }))
-      .sort((a, b) => b.score - a.score);
+      .map((section) => ({ section, weights: patterns.map((pattern) => weight(section, pattern)) }));
+    const having = (wanted, scale) =>
+      weighed
+        .filter(({ weights }) => weights.filter(Boolean).length === wanted)
+        .map(({ section, weights }) => ({
+          section,
+          missing: words[weights.indexOf(0)],
+          score: scale * section.rank * weights.reduce((sum, each) => sum + each, weight(section, phrase)),
+        }))
+        .sort((a, b) => b.score - a.score);
+    const found = having(words.length, 1);
+    if (found.length < FEW && words.length > 1) found.push(...having(words.length - 1, 0.01));
     const pages = new Map();
-    for (const { section: { location, page, title, text }, score } of [...definitions, ...found]) {
+    for (const { section: { location, page, title, text }, score, missing } of [...definitions, ...found]) {
+      const terms = Object.fromEntries(words.map((word) => [word, word !== missing]));
       const file = location.split("#")[0];
       if (!pages.has(file)) pages.set(file, [{ location: file, title: marked(page), text: "", score, terms }]);
       pages.get(file).push({ location, title: marked(title), text: excerpt(text), score, terms });
