@@ -153,9 +153,9 @@ def on_page_content(content: str, page: Any, config: MkDocsConfig, files: Files)
 
 
 def rank(page: str) -> float:
-    """A search lists the definition of a name first, and notes and history last."""
-    if re.match(r"reference/(commands|keys|metrics|presets)", page):
-        return 1.4
+    """A search prefers the guides, and lists notes and history last."""
+    if re.match(r"reference/", page):
+        return 0.9
     if re.match(r"evidence/|findings/", page):
         return 0.8
     return 0.5 if re.match(r"source/|upgrading", page) else 1

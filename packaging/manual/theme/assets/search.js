@@ -6,8 +6,9 @@ function searchWorker() {
   const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   const count = (text, pattern) => text.match(pattern)?.length ?? 0;
   const MAX_QUERY = 200; // characters
-  const FEW = 5; // sections
-  const FILLER = /^(a|an|and|are|can|do|does|for|how|i|in|is|it|my|of|on|or|the|to|versus|vs\.?|what|which|with)$/i;
+  const MOST_SECTIONS = 60;
+  const FILLER = `a an and are be between can do does for how i if in is it mean my of on or own the to versus vs vs.
+    what when which why with`.split(/\s+/);
   /** A plural also finds its singular, and a hyphen and an underscore find each other, as in the names of sysctls. */
   const spellings = (word) =>
     word
@@ -16,12 +17,14 @@ function searchWorker() {
       .replace(/(?<=[a-z]{3})ies$/i, "(?:y|ies)")
       .replace(/(?<=ss|ch|sh|x)es$/i, "(?:e|es)?")
       .replace(/(?<=[a-z]{2}[a-rt-z])s$/i, "s?");
-  const anywhere = (words) => new RegExp(words.map(spellings).join("|"), "gi");
+  /** An ordinary word also finds its other forms, so that "validated" finds "validation". */
+  const stem = (word) => word.replace(/^([a-z]{4,}?)(?:ations?|ated|ates?|ions?|ing|ies|e[ds]?|y)$/i, "$1");
+  const anywhere = (words) => new RegExp(`(?<![a-z])(?:${words.map((word) => spellings(stem(word))).join("|")})`, "gi");
   let sections = [];
 
   /**
-   * The sections that have all words, grouped by page, with the best first. If they are few, those that lack one word
-   * follow, because a reader does not know which words the manual uses. The theme names the missing word.
+   * The best sections, grouped by page. A section may lack a word, because a reader does not know which words the
+   * manual uses. The theme names the missing ones.
    */
   function find(query) {
     const typed = query
@@ -30,7 +33,7 @@ function searchWorker() {
       .map((word) => word.replace(/(?<=\w)(\(\))?[?,.]?$/, ""))
       .filter(Boolean);
     if (typed.length === 0) return [];
-    const telling = typed.filter((word) => !FILLER.test(word));
+    const telling = typed.filter((word) => !FILLER.includes(word.toLowerCase()));
     const words = telling.length ? telling : typed;
     const patterns = words.map((word) => anywhere([word]));
     const phrase = anywhere([typed.join(" ")]);
@@ -39,11 +42,11 @@ function searchWorker() {
     const marked = (text) =>
       text.split(any).map((part, i) => (i % 2 ? `<mark>${escaped(part)}</mark>` : escaped(part))).join("");
 
-    // A word counts most in a heading, and each repetition in the text counts less, above all in a long text.
+    // A word counts most in a heading, and each repetition in the text counts less, above all in a long text (BM25).
     const weight = ({ page, title, text }, pattern) => {
       const hits = count(text, pattern);
-      const inHeadings = (count(title, pattern) ? 1.5 : 0) + (count(page, pattern) ? 0.5 : 0);
-      return inHeadings + hits / (hits + 1 + Math.min(1, text.length / 5000));
+      const inHeadings = (count(title, pattern) ? 1.2 : 0) + (count(page, pattern) ? 0.3 : 0);
+      return inHeadings + hits / (hits + 0.5 + text.length / 2000);
     };
     const excerpt = (text) => {
       const hit = text.search(count(text, phrase) ? phrase : any);
@@ -54,24 +57,25 @@ function searchWorker() {
     // A row that defines a term or a key is found only by its whole name, and then comes before all sections.
     const definitions = sections
       .filter(({ names }) => names?.some((each) => name.test(each)))
-      .map((section, i) => ({ section, score: 1000 - i }));
+      .map((section, i) => ({ section, score: 1e6 - i }));
     const weighed = sections
       .filter(({ names }) => !names)
       .map((section) => ({ section, weights: patterns.map((pattern) => weight(section, pattern)) }));
-    const having = (wanted, scale) =>
-      weighed
-        .filter(({ weights }) => weights.filter(Boolean).length === wanted)
-        .map(({ section, weights }) => ({
-          section,
-          missing: words[weights.indexOf(0)],
-          score: scale * section.rank * weights.reduce((sum, each) => sum + each, weight(section, phrase)),
-        }))
-        .sort((a, b) => b.score - a.score);
-    const found = having(words.length, 1);
-    if (found.length < FEW && words.length > 1) found.push(...having(words.length - 1, 0.01));
+    // A word that few sections have says more about the question, so it adds more, and its absence costs more.
+    const rarity = words.map((_, i) => Math.log(1 + weighed.length / (1 + weighed.filter((s) => s.weights[i]).length)));
+    const total = (weights) => weights.reduce((sum, each, i) => sum + each * rarity[i], 0);
+    const found = weighed
+      .filter(({ weights }) => weights.some(Boolean))
+      .map(({ section, weights }) => ({
+        section,
+        missing: words.filter((_, i) => !weights[i]),
+        score: section.rank * total(weights) * total(weights.map(Boolean)) * (1 + weight(section, phrase) / 2),
+      }))
+      .sort((a, b) => b.score - a.score)
+      .slice(0, MOST_SECTIONS);
     const pages = new Map();
     for (const { section: { location, page, title, text }, score, missing } of [...definitions, ...found]) {
-      const terms = Object.fromEntries(words.map((word) => [word, word !== missing]));
+      const terms = Object.fromEntries(words.map((word) => [word, !missing?.includes(word)]));
       const file = location.split("#")[0];
       if (!pages.has(file)) pages.set(file, [{ location: file, title: marked(page), text: "", score, terms }]);
       pages.get(file).push({ location, title: marked(title), text: excerpt(text), score, terms });
