@@ -3,7 +3,6 @@ package io.faultline.actors.vma;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.vma.FaultState.ChargingSwappedIn;
 import io.faultline.actors.vma.FaultState.MappingFolio;
-import io.faultline.actors.vma.FaultState.SwappingIn;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.protocol.FaultStep;
@@ -89,7 +88,7 @@ final class DoSwapPage {
 
   private SwapFault hold(TaskFault fault) {
     table.enterFault(fault.page());
-    fault.await(new SwappingIn());
+    fault.await(FaultState.SWAPPING_IN);
     return faults.swapFault(fault);
   }
 

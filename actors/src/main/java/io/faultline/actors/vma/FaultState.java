@@ -10,6 +10,10 @@ import io.faultline.protocol.VmaMessage;
  */
 sealed interface FaultState {
 
+  // Every swap fault passes these two, so it shares them instead of allocating its own.
+  Entering ENTERING = new Entering();
+  SwappingIn SWAPPING_IN = new SwappingIn();
+
   /** What it waits for, for the report of a deadlock. */
   String awaited();
 

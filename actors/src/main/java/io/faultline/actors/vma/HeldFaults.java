@@ -5,7 +5,6 @@ import static io.faultline.protocol.MachineActor.unhandled;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.vma.FaultState.Overtakable;
-import io.faultline.actors.vma.FaultState.SwappingIn;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage;
@@ -86,7 +85,7 @@ final class HeldFaults {
     if (same) {
       TaskFault fault = state.taskFault(miss.task());
       table.enterFault(fault.page());
-      fault.await(new SwappingIn());
+      fault.await(FaultState.SWAPPING_IN);
     }
     check.replyTo().tell(new VmaMessage.PteChecked(miss.task(), same));
   }

@@ -2,7 +2,6 @@ package io.faultline.actors.vma;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.VmstatItem;
-import io.faultline.actors.vma.FaultState.Entering;
 import io.faultline.actors.vma.FaultState.Signaling;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.SwapFault.Cause;
@@ -53,7 +52,7 @@ abstract sealed class TaskFault extends FaultInProgress
    *     null for a generated run
    */
   TaskFault(Parts parts, VmaThread thread, Touch run, long @Nullable [] costs, int access) {
-    super(thread, run.pages()[access], new Entering());
+    super(thread, run.pages()[access], FaultState.ENTERING);
     this.parts = parts;
     this.run = run;
     this.costs = costs;

@@ -1,6 +1,5 @@
 package io.faultline.actors.vma;
 
-import io.faultline.actors.vma.FaultState.SwappingIn;
 import io.faultline.protocol.SwapFault.Cause;
 import io.faultline.protocol.TaskMessage.Served;
 
@@ -11,7 +10,7 @@ final class UnuseFault extends FaultInProgress {
   private final UnuseWalk walk;
 
   UnuseFault(UnuseVma unuseVma, VmaThread thread, UnuseWalk walk, int page) {
-    super(thread, page, new SwappingIn());
+    super(thread, page, FaultState.SWAPPING_IN);
     this.unuseVma = unuseVma;
     this.walk = walk;
   }
