@@ -365,7 +365,7 @@ final class ProcessReader {
       section.reject("tasks", "is missing; " + SOMETHING_TO_STORE);
     }
     List<TaskSpec> tasks = tasks(name, section, vmas, copy);
-    if (vmas.isEmpty() && tasks.isEmpty() && !section.hasDoubts()) {
+    if (section.has("vmas") && vmas.isEmpty() && tasks.isEmpty() && !section.hasDoubts()) {
       section.reject("vmas", "is empty; a process needs at least one VMA");
     }
     if (tasks.isEmpty() && !populated && !section.hasDoubts()) {

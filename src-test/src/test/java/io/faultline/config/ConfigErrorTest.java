@@ -298,6 +298,9 @@ class ConfigErrorTest {
     assertThatThrownBy(
             () -> ExperimentReader.text("it", SMALL + "processes.q { vmas {}, tasks {} }").read())
         .hasMessage("it line 7: processes.q.vmas is empty; a process needs at least one VMA");
+
+    assertThatThrownBy(() -> ExperimentReader.text("it", SMALL + "processes.q.tasks {}").read())
+        .hasMessageStartingWith("it line 7: processes.q.tasks is empty; a process needs");
   }
 
   @Test

@@ -74,6 +74,12 @@ class TypedInputTest {
           kernel = "6.10—6.12"                   | to run several
           kernel = "6.10 or 6.12"                | to run several
           kernel = “6.10”                        | use straight double quotes
+          kernel = "6.10~seed = 2                | line 5: a quote (") is not closed
+          kernel = 6.10"                         | line 5: a quote (") is not closed
+          kernel = "6.10”                        | use straight double quotes
+          accesses = 100                         | as in processes.NAME.tasks.NAME.accesses
+          think = 5us                            | as in processes.NAME.tasks.NAME.think
+          object.o.pages = 8                     | the nearest known key is objects
           kernel = '6.10'                        | use straight double quotes
           interleaving = “parallel:2”            | line 5: use straight double quotes
           interleaving = parallel:2              | line 5: the value of interleaving needs quotes: "parallel:2"

@@ -126,12 +126,18 @@ public final class Schema {
 
   /** Optional keys appear only in comments. They are collected when an error needs them. */
   private static final class Documented {
-    static final Set<String> KEYS =
-        Pattern.compile("([\\w-]++)(?:\\.[A-Z]+)? [={]")
-            .matcher(text())
-            .results()
-            .map(key -> key.group(1))
-            .collect(Collectors.toCollection(TreeSet::new));
+    static final Set<String> KEYS = keysIn(text());
+
+    static final Set<String> OF_TASKS =
+        keysIn(text().replaceFirst("(?s).*?\ndefaults\\.task \\{(.*?)\n}.*", "$1"));
+
+    private static Set<String> keysIn(String text) {
+      return Pattern.compile("([\\w-]++)(?:\\.[A-Z]+)? [={]")
+          .matcher(text)
+          .results()
+          .map(key -> key.group(1))
+          .collect(Collectors.toCollection(TreeSet::new));
+    }
   }
 
   /** What a named object starts from, such as {@code device.nvme}. */
@@ -152,6 +158,9 @@ public final class Schema {
     Optional<String> ofSizes = SizeKeys.hint(prefix, key, known);
     if (ofSizes.isPresent()) {
       return ofSizes.get();
+    }
+    if (path.isEmpty() && Documented.OF_TASKS.contains(key) && !known.contains(key + "s")) {
+      return "; for a task, write its whole path, as in processes.NAME.tasks.NAME." + key;
     }
     Optional<String> meant =
         Synonyms.of(key, known)

@@ -87,6 +87,9 @@ public final class SyntaxSlip {
   }
 
   private static Optional<String> cause(String line, String next, boolean startsWithKey) {
+    if (line.chars().filter(c -> c == '"').count() % 2 == 1 && !hasCurlyQuote(line)) {
+      return Optional.of("a quote (\") is not closed on this line");
+    }
     Matcher end = OPEN_END.matcher(line);
     if (end.find() && (next.isEmpty() || NEXT_KEY.matcher(next).lookingAt())) {
       String key = end.group(1);
@@ -111,8 +114,7 @@ public final class SyntaxSlip {
     if (line.contains(";")) {
       return Optional.of(TypingSlip.SEMICOLON);
     }
-    if (line.chars().anyMatch(c -> TypingSlip.CURLY.indexOf(c) >= 0)
-        || line.matches(".*(include|=)\\h*'.*")) {
+    if (hasCurlyQuote(line) || line.matches(".*(include|=)\\h*'.*")) {
       return Optional.of(TypingSlip.QUOTES);
     }
     Matcher reserved = RESERVED.matcher(line);
@@ -134,6 +136,10 @@ public final class SyntaxSlip {
               : "expected = after " + bare.group(1) + ", or # before a comment");
     }
     return Optional.empty();
+  }
+
+  private static boolean hasCurlyQuote(String line) {
+    return line.chars().anyMatch(c -> TypingSlip.CURLY.indexOf(c) >= 0);
   }
 
   private static String noValue(String key) {
