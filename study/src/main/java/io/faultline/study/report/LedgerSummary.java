@@ -62,7 +62,7 @@ record LedgerSummary(
    * @param share of all hits spent, 0 to 1
    */
   record Direction(
-      String earner, String spender, @Measured(COUNT) long hits, @Measured(COUNT) double share) {}
+      String earner, String spender, @Measured(COUNT) long hits, @Measured(SHARE) double share) {}
 
   /**
    * A task, a swapoff or a build.
