@@ -99,9 +99,17 @@ final class Room {
     return objects + (PAGES_PER_BLOCK - 1) * Math.min(objects, SIZE_CLASSES);
   }
 
-  /** A cgroup is charged for its pages in zswap, and only the shrinker can reclaim those. */
+  /**
+   * A cgroup is charged for its pages in zswap, and only the shrinker can reclaim those. A user's
+   * protection may keep it from doing so.
+   */
   private static boolean isLeftIn(Experiment experiment, GroupSpec group, long pool) {
-    boolean shrinks = experiment.zswap().filter(ZswapSpec::shrinkerEnabled).isPresent();
+    boolean shrinks =
+        experiment
+            .zswap()
+            .filter(ZswapSpec::shrinkerEnabled)
+            .filter(zswap -> ZswapSpec.Protection.BUILT_IN.contains(zswap.protection()))
+            .isPresent();
     long compressed = shrinks ? 0 : Math.min(pool, group.zswapMaxPages());
     GroupTree tree = experiment.groupTree();
     long protectedBelow =
