@@ -23,8 +23,6 @@ final class KeyReference {
 
       <!-- Generated from reference.conf. Edit that file, then run KeyReferenceTest with -Dfaultline.test.update=true. -->
 
-      [Index of the manual](../README.md)
-
       This page lists every key of an experiment. `./faultline show reference` also gives the source of each default.
       [Writing experiments](../experiments.md) shows how the keys fit together.
       """;
