@@ -146,12 +146,7 @@ public final class KernelVersion {
     String own =
         exact
             ? emulated + " does not"
-            : "The plain %s does not, because it stands for %s.%d%s"
-                .formatted(
-                    release,
-                    release,
-                    update,
-                    StableSeries.gaps(release).isEmpty() ? "" : " without some backports");
+            : "The plain %s does not, because it stands for %s".formatted(release, standsFor());
     return Optional.of(
         "%s is %s, which has %s. %s. To emulate the same kernel, set kernel=%s"
             .formatted(role, other.emulated, String.join(" and ", rules), own, other.emulated));
@@ -163,9 +158,23 @@ public final class KernelVersion {
    * @param gapsToo whether to say so even if only the lasting gaps of the plain release differ
    */
   public Optional<String> differenceFromNewest(boolean gapsToo) {
-    return !exact && update > 0 && (gapsToo || olderUpdate().isPresent())
-        ? differenceFrom(newestUpdate(), "Debian's newest known update of " + release)
-        : Optional.empty();
+    if (exact || update == 0 || (!gapsToo && olderUpdate().isEmpty())) {
+      return Optional.empty();
+    }
+    KernelVersion newest = newestUpdate();
+    List<String> rules = newest.kernel().settingsOver(kernel());
+    if (rules.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s is emulated as %s. Its newest known update, %s, behaves differently (%s); to emulate that one, set kernel=%s"
+            .formatted(
+                release, standsFor(), newest.emulated, String.join(", ", rules), newest.emulated));
+  }
+
+  private String standsFor() {
+    boolean whole = StableSeries.gaps(release).isEmpty();
+    return release + "." + update + (whole ? "" : " without some backports");
   }
 
   /** The last stable update of its release that is known, or its own if that is later. */

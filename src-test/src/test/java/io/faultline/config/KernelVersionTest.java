@@ -76,7 +76,8 @@ class KernelVersionTest {
   void aPlainReleaseSaysHowItsNewestUpdateDiffers() {
     KernelVersion plain = KernelVersion.named("7.3");
     assertThat(plain.differenceFromNewest(false).orElseThrow())
-        .contains("7.3.8", "rules.drives-take-free-clusters=true", "set kernel=7.3.11");
+        .startsWith("7.3 is emulated as 7.3.8.")
+        .contains("rules.drives-take-free-clusters=true", "set kernel=7.3.11");
     assertThat(plain.differenceFrom(KernelVersion.named("7.3.11+deb13-amd64"), "it").orElseThrow())
         .startsWith("it is 7.3.11, which has rules.")
         .endsWith("set kernel=7.3.11");
