@@ -36,6 +36,9 @@ class PossibleMetricsTest {
     "tasks.p1.sq.virtualNanos, tasks.p1.seq.virtualNanos",
     "tasks.p1.seq.virtalNanos, tasks.p1.seq.virtualNanos",
     "pressure.groups.t.somShare, pressure.groups.t.someShare",
+    "tasks.p1.seq.time, tasks.p1.seq.virtualNanos",
+    "tasks.p1.sq.Time, tasks.p1.seq.virtualNanos",
+    "time, slowest",
     "kills.pp2, kills.p2",
     "pswpinn, pswpin"
   })

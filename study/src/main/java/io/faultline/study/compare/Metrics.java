@@ -265,10 +265,20 @@ public final class Metrics {
     }
   }
 
-  /** The tables of a run show the counters of large folios without their prefix. */
+  /**
+   * Users type what the tables of a run show. Those have the counters of large folios without their
+   * prefix, and call virtualNanos a time.
+   */
   private static Optional<String> nearest(String typed, Collection<String> names) {
     String ofFolios = "hugepages." + typed;
-    return OF_FOLIOS.contains(ofFolios) ? Optional.of(ofFolios) : NearestName.similar(typed, names);
+    if (OF_FOLIOS.contains(ofFolios)) {
+      return Optional.of(ofFolios);
+    }
+    String spelled =
+        typed.equalsIgnoreCase("time")
+            ? SLOWEST
+            : typed.replaceFirst("(?i)^(tasks\\..+\\.)time$", "$1virtualNanos");
+    return NearestName.similar(spelled, names);
   }
 
   private static Predicate<String> meant(String pattern) {
