@@ -167,6 +167,28 @@ class MapCommandTest {
         .hasLineCount(1);
   }
 
+  @Tag("integration")
+  @ParameterizedTest
+  @CsvSource({"tiny.conf, tiny", "mixed, mixed"})
+  void aFileFindsTheExperimentBesideItUnlessAPresetHasThatName(String stated, String name)
+      throws IOException {
+    tiny();
+    Files.writeString(directory.resolve("mixed"), "not an experiment {");
+    Path file =
+        Files.writeString(
+            directory.resolve("map.conf"),
+            """
+            curve {
+              title = Mine, experiment = %s, metric = slowest, seeds = 1
+              x { name = window, keys = [vm.page-cluster], values = "0,3" }
+              lines = [{ name = plain, set = [] }]
+            }
+            """
+                .formatted(stated));
+
+    assertThat(json(file, "").get("experiment").asText()).contains(name);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -270,7 +270,7 @@ public record CurvePlan(
     }
     if (policies.size() < 2) {
       throw new ConfigError(
-          "a map shows the ratio of two lines, so give %s twice, such as %s a:vm.page-cluster=0 %s b:vm.page-cluster=3"
+          "a map shows the ratio of two lines, so give %s twice, such as %s a:vm.page-cluster=0 %s b:vm.page-cluster=3, or list two lines in a curve file"
               .formatted(CurveRequest.LINE, CurveRequest.LINE, CurveRequest.LINE));
     }
     MapLayout layout =
@@ -372,6 +372,10 @@ public record CurvePlan(
       }
     }
     return combinations;
+  }
+
+  CurvePlan withExperiment(String other) {
+    return new CurvePlan(title, other, axis, policies, metric, seeds, map);
   }
 
   /** This with other answers where they were given. */

@@ -3,12 +3,14 @@ package io.faultline.study.compare;
 import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Presets;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.sweep.Suites;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -164,6 +166,24 @@ public record CurveRequest(
       return Optional.empty();
     }
     String text = ExperimentReader.textOf(file);
-    return CurvePlan.isCurve(text) ? Optional.of(CurvePlan.read(name, text)) : Optional.empty();
+    if (!CurvePlan.isCurve(text)) {
+      return Optional.empty();
+    }
+    CurvePlan plan = CurvePlan.read(name, text);
+    return Optional.of(plan.withExperiment(locate(plan.experiment(), Path.of(name))));
+  }
+
+  /**
+   * Finds the experiment that a curve file names. The current directory comes before the file's
+   * own, because earlier releases looked only there.
+   */
+  private static String locate(String experiment, Path curve) {
+    try {
+      Path beside = curve.resolveSibling(experiment);
+      boolean found = Presets.names().contains(experiment) || Files.exists(Path.of(experiment));
+      return !found && Files.isRegularFile(beside) ? beside.toString() : experiment;
+    } catch (InvalidPathException e) {
+      return experiment; // The reader says what is wrong with it.
+    }
   }
 }
