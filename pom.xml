@@ -6,7 +6,7 @@
 
   <groupId>io.faultline</groupId>
   <artifactId>faultline</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Faultline</name>
   <description>An actor-based concurrent emulator of the Linux swap subsystem.</description>

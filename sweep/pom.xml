@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.faultline</groupId>
     <artifactId>faultline</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>faultline-sweep</artifactId>
   <name>Faultline sweep</name>

@@ -6,7 +6,7 @@
   <version>1</version>
 
   <properties>
-    <faultline.version>0.6.0</faultline.version>
+    <faultline.version>0.7.0</faultline.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
