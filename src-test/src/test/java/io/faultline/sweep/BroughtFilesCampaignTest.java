@@ -117,7 +117,7 @@ class BroughtFilesCampaignTest {
         Objects.requireNonNull(
             System.getProperty("faultline.test.installed"),
             "this test needs the archive, which .ci/validate brought-files builds");
-    try (Hosts hosts = new Hosts(directory, Path.of(installed))) {
+    try (Hosts hosts = new Hosts(directory, List.of(installed))) {
       hosts.create(NODES + 1);
       Path home = hosts.home(SUBMITTER);
       Files.writeString(

@@ -19,16 +19,16 @@ final class Hosts implements AutoCloseable {
   private static final int SWITCH = -1;
 
   private final Path directory;
-  private final Path program;
+  private final List<String> program;
   private final List<Process> namespaces = new ArrayList<>();
   private final List<Program> programs = new ArrayList<>();
 
   /**
    * None yet.
    *
-   * @param program the installed launcher
+   * @param program the command that starts Faultline
    */
-  Hosts(Path directory, Path program) {
+  Hosts(Path directory, List<String> program) {
     this.directory = directory;
     this.program = program;
   }
@@ -93,7 +93,7 @@ final class Hosts implements AutoCloseable {
   Program start(int host, String arguments) {
     List<String> command = new ArrayList<>(List.of("env", "-C", home(host).toString()));
     command.add("XDG_CACHE_HOME=" + directory.resolve("cache"));
-    command.add(program.toString());
+    command.addAll(program);
     command.addAll(List.of(arguments.split(" ", -1)));
     Program started =
         Program.start(

@@ -28,7 +28,7 @@ class StableAfterTest {
 
   private static final int COORDINATORS = 3;
 
-  private static Config config(String more) {
+  static Config config(String more) {
     NodeAddress here = NodeAddress.LOOPBACK;
     return new NodeSettings(
             here, here, List.of(), 1, Optional.empty(), "1", "1", ConfigFactory.parseString(more))
@@ -46,7 +46,7 @@ class StableAfterTest {
         .copy(MemberStatus.up());
   }
 
-  private static List<Member> nodes(int count) {
+  static List<Member> nodes(int count) {
     List<Member> nodes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       nodes.add(
@@ -116,5 +116,7 @@ class StableAfterTest {
     assertThat(seconds("", 100, 1)).isEqualTo(20 + 20 - 7);
     assertThat(seconds("", 5, 1)).isEqualTo(7);
     assertThat(seconds("akka.cluster.down-removal-margin = 9s", 100, 1)).isEqualTo(20);
+    assertThat(seconds("akka.cluster.split-brain-resolver.stable-after = 45s", 100, 1))
+        .isEqualTo(45);
   }
 }

@@ -14,16 +14,18 @@ import akka.cluster.sbr.SplitBrainResolverSettings;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import com.typesafe.config.Config;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import scala.Option;
+import scala.collection.immutable.Set;
 import scala.concurrent.duration.Deadline;
 import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.DurationConverters;
 
 /**
- * Akka's split brain resolver, with the waiting time of {@link StableAfter}. Akka reads that time
- * only once, before it knows the cluster, so this overrides one method of its internal base class.
- * Every decision is still Akka's. Akka makes this class by its name.
+ * Akka's split brain resolver, which waits for the time of {@link StableAfter}, and decides on the
+ * {@link CredibleView}. Akka has a setting for neither, so this extends its internal base class.
+ * Akka makes this class by its name.
  */
 public final class SizedDowning extends DowningProvider {
 
@@ -43,7 +45,7 @@ public final class SizedDowning extends DowningProvider {
   @Override
   public Option<Props> downingActorProps() {
     Config config = system.settings().config();
-    if (!StableAfter.followsSize(config)) {
+    if (!StableAfter.keepsMajority(config)) {
       return fixed.downingActorProps();
     }
     return Option.apply(
@@ -60,16 +62,28 @@ public final class SizedDowning extends DowningProvider {
   static Duration waiting(Config config, DowningStrategy view, UniqueAddress self) {
     Duration stable = StableAfter.of(config, CollectionConverters.asJava(view.allMembersInDC()));
     boolean takesOver =
-        config.getString("akka.cluster.down-removal-margin").equalsIgnoreCase("off")
+        StableAfter.followsSize(config)
+            && config.getString("akka.cluster.down-removal-margin").equalsIgnoreCase("off")
             && view.unreachableMembersWithRole().nonEmpty()
-            && !view.nodesToDown(view.decide()).contains(self);
+            && survives(CredibleView.of(view, self), self);
     return takesOver ? stable.multipliedBy(2).minus(StableAfter.forNodes(1)) : stable;
+  }
+
+  private static boolean survives(DowningStrategy view, UniqueAddress self) {
+    try {
+      return !view.nodesToDown(view.decide()).contains(self);
+    } catch (IllegalStateException undecidable) {
+      return false; // Akka's resolver answers this exception by removing all nodes.
+    }
   }
 
   /** Connects the base class to the cluster. */
   static final class Resolver extends SplitBrainResolverBase {
 
     private final Cluster cluster;
+
+    /** Replaces the base class's view while it acts on a decision. */
+    private @Nullable DowningStrategy deciding;
 
     Resolver(Cluster cluster, SplitBrainResolverSettings settings) {
       super(
@@ -86,6 +100,24 @@ public final class SizedDowning extends DowningProvider {
       Duration time =
           waiting(own.settings().config(), strategy(), Cluster.get(own).selfUniqueAddress());
       return DurationConverters.toScala(time).fromNow();
+    }
+
+    @Override
+    public DowningStrategy strategy() {
+      return deciding == null ? super.strategy() : deciding;
+    }
+
+    @Override
+    public Set<UniqueAddress> actOnDecision(DowningStrategy.Decision decision) {
+      if (!decision.isIndirectlyConnected()) {
+        return super.actOnDecision(decision);
+      }
+      deciding = CredibleView.of(strategy(), selfUniqueAddress());
+      try {
+        return super.actOnDecision(deciding.decide());
+      } finally {
+        deciding = null;
+      }
     }
 
     @Override

@@ -29,11 +29,15 @@ final class StableAfter {
    */
   static boolean followsSize(Config config) {
     return NodeSettings.RESOURCE.equals(config.getValue(SETTING).origin().resource())
-        && config.getString(RESOLVER + ".active-strategy").equals("keep-majority")
+        && keepsMajority(config)
         && config.getString(RESOLVER + ".down-all-when-unstable").equalsIgnoreCase("off")
         && config
             .getString("akka.cluster.downing-provider-class")
             .equals(SizedDowning.class.getName());
+  }
+
+  static boolean keepsMajority(Config config) {
+    return config.getString(RESOLVER + ".active-strategy").equals("keep-majority");
   }
 
   /** The time for a cluster with these members, of which submitters do not count. */
