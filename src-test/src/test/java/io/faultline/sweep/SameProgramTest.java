@@ -80,7 +80,7 @@ class SameProgramTest {
             NodeAddress.LOOPBACK,
             List.of(),
             0,
-            Optional.of(SweepJournal.at("jdbc:postgresql://db/x?user=u&password=secret", "")),
+            Optional.of(SweepJournal.at("jdbc:postgresql://db/x?user=u", "secret")),
             "1.0",
             "s",
             ConfigFactory.parseString(

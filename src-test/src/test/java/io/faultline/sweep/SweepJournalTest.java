@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,16 +27,21 @@ class SweepJournalTest {
   @Test
   void userAndPasswordAreNoPartOfTheUrl() {
     Config database =
-        database(
-            SweepJournal.at("jdbc:postgresql://db/x?user=u&ssl=true&password=a%26b&port=1", ""));
+        database(SweepJournal.at("jdbc:postgresql://db/x?user=u&ssl=true&port=1", "a&b"));
 
     assertThat(database.getString("url")).isEqualTo("jdbc:postgresql://db/x?ssl=true&port=1");
     assertThat(database.getString("user")).isEqualTo("u");
     assertThat(database.getString("password")).isEqualTo("a&b");
-    assertThat(
-            database(SweepJournal.at("jdbc:postgresql://db/x?password=typed", "stored"))
-                .getString("password"))
-        .isEqualTo("stored");
+  }
+
+  @Test
+  void aPasswordInTheUrlIsRefusedAndNotQuoted() {
+    for (String rest :
+        List.of("db/x?password=secret", "db/x?user=u&Password=secret", "u:secret@db/x")) {
+      assertThatThrownBy(() -> SweepJournal.at("jdbc:postgresql://" + rest, ""))
+          .hasMessageContaining("--journal-password-file")
+          .hasMessageNotContaining("secret");
+    }
   }
 
   @Test

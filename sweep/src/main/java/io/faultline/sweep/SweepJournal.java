@@ -9,11 +9,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /**
  * The database that a coordinator's journal lies in: H2 in a directory, for one process at a time,
@@ -26,6 +26,8 @@ public final class SweepJournal {
 
   private static final String H2 = "jdbc:h2:";
   private static final String POSTGRESQL = "jdbc:postgresql:";
+  private static final Pattern PASSWORD_IN_URL =
+      Pattern.compile("(?i)[?&;]password=|//[^/]*:[^/]*@");
 
   /** Tells apart those who create tables here from everybody else in the database. */
   private static final long LOCK = 0x6661_756c_746cL;
@@ -126,25 +128,28 @@ public final class SweepJournal {
   /**
    * A journal on a server. Its user and password are kept apart from the URL, which may be shown.
    *
-   * @param url such as {@code jdbc:postgresql://host/database?user=u&password=p}; without a user it
-   *     is the one whose process this is
-   * @param password instead of that in the URL; empty for that, or none
-   * @throws IllegalArgumentException if it is of no known kind; the message says which there are
+   * @param url such as {@code jdbc:postgresql://host/database?user=u}; without a user it is the one
+   *     whose process this is
+   * @param password empty for none
+   * @throws IllegalArgumentException if the URL is of no known kind, or has a password
    */
   public static SweepJournal at(String url, String password) {
     if (!url.startsWith(POSTGRESQL)) {
       throw new IllegalArgumentException(
           "expected " + POSTGRESQL + "//HOST/DATABASE, not " + shown(url));
     }
+    if (PASSWORD_IN_URL.matcher(url).find()) {
+      throw new IllegalArgumentException(
+          "every user of this host can read a password in the URL; remove it, and pass it with"
+              + " --journal-password-file");
+    }
     int question = url.indexOf('?');
-    Map<String, String> login = new HashMap<>(Map.of("user", "", "password", ""));
+    String user = "";
     StringJoiner rest = new StringJoiner("&", "?", "").setEmptyValue("");
     for (String option :
         question < 0 ? new String[0] : url.substring(question + 1).split("&", -1)) {
-      int equals = option.indexOf('=');
-      String name = option.substring(0, Math.max(equals, 0));
-      if (login.containsKey(name)) {
-        login.put(name, URLDecoder.decode(option.substring(equals + 1), StandardCharsets.UTF_8));
+      if (option.startsWith("user=")) {
+        user = URLDecoder.decode(option.substring("user=".length()), StandardCharsets.UTF_8);
       } else {
         rest.add(option);
       }
@@ -152,8 +157,8 @@ public final class SweepJournal {
     return new SweepJournal(
         "the journal at " + shown(url),
         (question < 0 ? url : url.substring(0, question)) + rest,
-        login.getOrDefault("user", ""),
-        password.isEmpty() ? login.getOrDefault("password", "") : password);
+        user,
+        password);
   }
 
   /** A URL without what may be a secret in it. */
