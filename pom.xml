@@ -222,6 +222,8 @@
               <jol.magicFieldOffset>true</jol.magicFieldOffset>
               <jol.skipHotspotSAAttach>true</jol.skipHotspotSAAttach>
             </systemPropertyVariables>
+            <!-- A test that joins a cluster must not create a key in the real home directory. -->
+            <environmentVariables><XDG_CONFIG_HOME>${project.build.directory}/configuration-${user.name}</XDG_CONFIG_HOME></environmentVariables>
             <excludedEnvironmentVariables><variable>COLUMNS</variable></excludedEnvironmentVariables>
             <!-- Akka and Scala use Unsafe, which newer JDKs warn of; older ones do not know the option.
                  The emulator's loops are short, so the compiler does not unroll them. -->

@@ -1,5 +1,6 @@
 package io.faultline.app;
 
+import io.faultline.sweep.run.KeyFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,10 +19,12 @@ final class ArchiveTraining {
     type("run shared-counter --set kernel=6.12");
     type("compare shared-counter --vary readahead=cluster,vma --seeds 2");
     String address = freeAddress();
-    Thread node = new Thread(() -> type("node --cores 1 --dir journal --listen " + address));
+    KeyFile.createIfAbsent(Path.of("key"));
+    Thread node =
+        new Thread(() -> type("node --key key --cores 1 --dir journal --listen " + address));
     node.setDaemon(true);
     node.start();
-    type("sweep sweep.conf --out joined --join " + address);
+    type("sweep sweep.conf --key key --out joined --join " + address);
     Runtime.getRuntime().halt(0);
   }
 

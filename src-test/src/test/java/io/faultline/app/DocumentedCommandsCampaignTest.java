@@ -259,6 +259,7 @@ class DocumentedCommandsCampaignTest {
                 + " "
                 + String.join(" ", LibraryArchive.options()));
     environment.put(Program.KEY_STORE_PASSWORD, Program.PASSWORD);
+    environment.put(Program.CONFIGURATION, Program.configuration().toString());
     Process shell = builder.start();
     try {
       shell.getOutputStream().close();

@@ -22,6 +22,9 @@ public final class Program implements AutoCloseable {
 
   public static final String PASSWORD = "of-the-tests";
 
+  /** The variable that keeps the user's key out of the real home directory. */
+  public static final String CONFIGURATION = "XDG_CONFIG_HOME";
+
   static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   private static final String SECOND_COMPILER = "-XX:TieredStopAtLevel=4";
@@ -119,7 +122,18 @@ public final class Program implements AutoCloseable {
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put(KEY_STORE_PASSWORD, PASSWORD);
+    builder.environment().put(CONFIGURATION, configuration().toString());
     return builder;
+  }
+
+  /** The configuration directory of all programs that the tests start, which so share a key. */
+  public static Path configuration() {
+    try {
+      return Files.createDirectories(
+          Path.of("target", "configuration-" + System.getProperty("user.name")).toAbsolutePath());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** What it has said. */

@@ -222,7 +222,11 @@ class BroughtFilesCampaignTest {
     other.until(() -> other.said().contains("created the key"));
     other.kill();
     String sweep = "sweep page-cluster-sweep --out stranger" + FROM;
-    assertRefused(hosts.start(SUBMITTER, sweep), "is protected by TLS");
+    Program uncopied = hosts.start(SUBMITTER, sweep);
+    assertThat(uncopied.exitCode()).as(uncopied.said()).isEqualTo(2);
+    assertThat(uncopied.said())
+        .contains("must be a copy of the first node's", "has another key than")
+        .contains(hosts.home(SUBMITTER).resolve(".config/faultline/cluster.key").toString());
     assertRefused(hosts.start(SUBMITTER, sweep + " --key other.key"), "has another key");
   }
 }

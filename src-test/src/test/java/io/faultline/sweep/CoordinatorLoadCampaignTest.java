@@ -70,6 +70,7 @@ class CoordinatorLoadCampaignTest {
             directory.resolve("coordinator.log"),
             Program.OPTIMIZING,
             "node",
+            "--insecure",
             "--roles",
             "coordinator",
             "--listen",

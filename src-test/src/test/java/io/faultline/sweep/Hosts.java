@@ -93,6 +93,7 @@ final class Hosts implements AutoCloseable {
   Program start(int host, String arguments) {
     List<String> command = new ArrayList<>(List.of("env", "-C", home(host).toString()));
     command.add("XDG_CACHE_HOME=" + directory.resolve("cache"));
+    command.add(Program.CONFIGURATION + "=" + home(host).resolve(".config"));
     command.addAll(program);
     command.addAll(List.of(arguments.split(" ", -1)));
     Program started =

@@ -58,14 +58,16 @@ class KeyedClusterTest {
           .doesNotContain("refused a peer");
 
       Program stranger = status(nodes, address, "--key", otherKey());
-      Program keyless = status(nodes, address);
+      Program keyless = status(nodes, address, "--insecure");
       Program worker = nodes.start("worker", "node", "--cores", "1", "--join", address);
 
       assertRefused(stranger, address + " has another key");
-      assertRefused(keyless, address + " is protected by TLS");
-      worker.until(() -> worker.said().contains("add --key FILE"));
+      assertThat(keyless.exitCode()).isEqualTo(2);
+      assertThat(keyless.said()).contains(address + " is protected by TLS");
+      Path own = Program.configuration().resolve("faultline/cluster.key");
+      worker.until(() -> worker.said().contains("has another key than " + own));
       assertThat(worker.said()).doesNotContain("joined", "WARN", "ERROR");
-      assertThat(first.said()).containsOnlyOnce("refused a peer");
+      assertThat(first.said()).containsOnlyOnce("refused a peer").contains("a copy of " + key);
     }
   }
 
@@ -77,13 +79,16 @@ class KeyedClusterTest {
           nodes.start(
               "open",
               "node",
+              "--insecure",
               "--listen",
               address,
               "--dir",
               directory.resolve("journal").toString());
       open.until(() -> open.said().contains("joined"));
 
-      assertRefused(status(nodes, address, "--key", otherKey()), "does not answer with TLS");
+      assertRefused(status(nodes, address), "does not answer with TLS");
+      Program admitted = status(nodes, address, "--insecure");
+      assertThat(admitted.exitCode()).as(admitted.said()).isZero();
       assertThat(open.said()).doesNotContain("WARN", "ERROR");
     }
   }

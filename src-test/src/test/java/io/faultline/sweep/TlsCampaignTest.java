@@ -74,9 +74,10 @@ class TlsCampaignTest {
     String foreign = settings("foreign").toString();
     try (Nodes nodes = Nodes.onFreePorts(directory, 3)) {
       nodes.begin(0, "--dir", directory.resolve("journal").toString(), "--akka-config", tls);
-      assertThat(nodes.node(1, "--akka-config", tls).said()).contains("protected by TLS");
+      assertThat(nodes.node(1, "--akka-config", tls).said())
+          .contains("protected by TLS", "must sign only this cluster");
       nodes.add("127.0.0.1:" + Nodes.freePort(InetAddress.getLoopbackAddress()));
-      Program plain = nodes.begin(2);
+      Program plain = nodes.begin(2, "--insecure");
       Program stranger = nodes.begin(3, "--akka-config", foreign);
       Program refused = nodes.submit(file, directory.resolve("refused"), "--akka-config", foreign);
 

@@ -3,6 +3,7 @@ package io.faultline.sweep;
 import akka.actor.setup.Setup;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import javax.net.ssl.KeyManagerFactory;
@@ -21,11 +22,16 @@ public final class ClusterKey {
 
   private static final String PROTOCOL = "TLSv1.3";
 
+  private final Path file;
+  private final KeyExpiry expiry;
   private final SSLContext context;
   private volatile boolean refused;
 
-  /** Uses the one private key of a store. */
-  public ClusterKey(KeyStore store, char[] password) throws GeneralSecurityException {
+  /** Uses the one private key of a store, which was read from that file. */
+  public ClusterKey(Path file, KeyExpiry expiry, KeyStore store, char[] password)
+      throws GeneralSecurityException {
+    this.file = file;
+    this.expiry = expiry;
     KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     own.init(store, password);
     TrustManagerFactory trusted =
@@ -33,6 +39,15 @@ public final class ClusterKey {
     trusted.init(store);
     context = SSLContext.getInstance(PROTOCOL);
     context.init(own.getKeyManagers(), trusted.getTrustManagers(), null);
+  }
+
+  /** The file that every peer needs a copy of. */
+  public Path file() {
+    return file;
+  }
+
+  public KeyExpiry expiry() {
+    return expiry;
   }
 
   /** Whether a peer has connected to this process and failed the handshake. */

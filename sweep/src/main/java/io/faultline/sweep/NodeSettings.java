@@ -77,7 +77,7 @@ public record NodeSettings(
 
   /** One sentence for a process that cannot join, with what to check. */
   public String unanswered() {
-    return "no cluster answers at %s; check that %s, that the hosts can reach each other's --listen addresses, and that they have the same --key or matching TLS settings"
+    return "no cluster answers at %s; check that %s, that the hosts can reach each other's --listen addresses, and that they have the same key or matching TLS settings"
         .formatted(
             String.join(", ", join.stream().map(Object::toString).toList()),
             join.size() == 1

@@ -16,6 +16,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SingletonActor;
+import akka.remote.RemoteTransportException;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /** A process's part in sweeps, and what the world outside can ask of it. */
@@ -40,6 +42,7 @@ public final class SweepSystem implements AutoCloseable {
   private static final String CORES = "faultline.sweep.cores";
   private static final String HEARTBEATS = "faultline.sweep.cluster";
   private static final String READ_JOURNAL = "jdbc-read-journal";
+  private static final String BIND_TIMEOUT = "akka.remote.artery.bind.bind-timeout";
   private static final long LONGEST_END_SECONDS = 20;
   private static final Duration SHORT = Duration.ofSeconds(5);
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -79,8 +82,24 @@ public final class SweepSystem implements AutoCloseable {
    * A node of a cluster, which joins it while this goes on.
    *
    * @param runner runs points, if there are to be workers
+   * @throws RemoteTransportException if it cannot listen
    */
   public static SweepSystem node(NodeSettings settings, PointRunner runner) {
+    try {
+      return joining(settings, runner);
+    } catch (Exception e) { // Scala declares no checked exceptions
+      if (e instanceof TimeoutException) {
+        throw new RemoteTransportException(
+            "the port was not open after %d s; try again when this host is less busy, or raise %s in --akka-config"
+                .formatted(
+                    settings.effective().getDuration(BIND_TIMEOUT).toSeconds(), BIND_TIMEOUT),
+            null);
+      }
+      throw e;
+    }
+  }
+
+  private static SweepSystem joining(NodeSettings settings, PointRunner runner) {
     JournalHealth health =
         settings
             .journal()

@@ -1,9 +1,12 @@
 package io.faultline.app.sweeps;
 
 import io.faultline.sweep.ClusterKey;
+import io.faultline.sweep.KeyExpiry;
 import io.faultline.sweep.NodeSettings;
 import io.faultline.sweep.SweepSystem;
 import io.faultline.sweep.run.JoinProbe;
+import io.faultline.sweep.run.Protection;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +15,8 @@ import java.util.function.Consumer;
 
 /**
  * Says once why a node does not get into its cluster, and once that it keeps a peer out. The node
- * keeps trying, because it may be the other side that has the wrong key.
+ * keeps trying, because it may be the other side that has the wrong key. It also says daily that
+ * its key is about to expire.
  */
 final class LinkNotices {
 
@@ -20,10 +24,14 @@ final class LinkNotices {
   private static final long QUIET_SECONDS = 15;
 
   private final NodeSettings settings;
+  private final Optional<KeyExpiry> expiry;
+  private final InstantSource clock;
   private final Consumer<String> tell;
   private final Set<String> told = new HashSet<>();
 
-  LinkNotices(NodeSettings settings, Consumer<String> tell) {
+  LinkNotices(NodeSettings settings, InstantSource clock, Consumer<String> tell) {
+    this.expiry = Protection.expiry(settings);
+    this.clock = clock;
     this.settings = settings;
     this.tell = tell;
   }
@@ -48,11 +56,21 @@ final class LinkNotices {
                           : Optional.empty())
               .ifPresent(why -> once("still trying, but " + why));
         }
-        if (settings.key().filter(ClusterKey::hasRefusedPeer).isPresent()) {
-          once("refused a peer that did not show this node's key; further ones are not reported");
-        }
+        aboutKey();
       }
     };
+  }
+
+  void aboutKey() {
+    settings
+        .key()
+        .filter(ClusterKey::hasRefusedPeer)
+        .ifPresent(
+            key ->
+                once(
+                    "refused a peer that did not show this node's key; if it is yours, give it a copy of %s; further ones are not reported"
+                        .formatted(key.file())));
+    expiry.flatMap(end -> end.warning(clock.instant())).ifPresent(this::once);
   }
 
   private void once(String sentence) {

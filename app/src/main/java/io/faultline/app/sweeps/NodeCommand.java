@@ -15,6 +15,7 @@ import io.faultline.sweep.files.FileStore;
 import io.faultline.sweep.files.NodeFiles;
 import io.faultline.sweep.run.FetchingRunner;
 import io.faultline.sweep.run.NodeRunner;
+import io.faultline.sweep.run.OwnerOnly;
 import io.faultline.sweep.run.PointEmulation;
 import io.faultline.sweep.run.Protection;
 import io.faultline.sweep.run.SweepConnection;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -50,13 +52,14 @@ import picocli.CommandLine.Spec;
       "The node runs until it is stopped. Without --join, it forms a cluster by"
           + " itself. With --journal, the cluster starts once more than half of the nodes in"
           + " --join are up. Workers may come and go at any time.",
-      "Submit work to any node with 'faultline sweep --join'."
+      "It accepts only peers that have your key. Submit work to any node with"
+          + " 'faultline sweep --join'."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
     footer = {
-      "  faultline node --listen 10.0.0.1:2551 --key cluster.key",
-      "  faultline node --listen 10.0.0.2:2551 --join 10.0.0.1:2551 --key cluster.key"
+      "  faultline node --listen 10.0.0.1:2551",
+      "  faultline node --listen 10.0.0.2:2551 --join 10.0.0.1:2551"
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -69,6 +72,8 @@ public final class NodeCommand implements Callable<Integer> {
   private static final String PASSWORD = "FAULTLINE_JOURNAL_PASSWORD";
   private static final String COORDINATOR = "coordinator";
   private static final String WORKER = "worker";
+  private static final String DIRECTORY = "faultline-node";
+  private static final String JOURNAL_FILE = "journal.mv.db";
   private static final String STORE_LIMIT = "10GiB";
   private static final long EVERY_MILLIS = 200;
 
@@ -111,7 +116,7 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--accept-files",
       description =
           "Fetch the classes and traces of each sweep from its submitter, and run that code."
-              + " It needs --key, because every peer can then run any code on this host.")
+              + " Every peer can then run any code on this host, so --insecure excludes it.")
   private boolean acceptFiles;
 
   @Option(
@@ -150,7 +155,7 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--dir",
       paramLabel = "DIR",
       description = "Directory for the journal and the fetched files. Default: ${DEFAULT-VALUE}.")
-  private String dir = "faultline-node";
+  private String dir = DIRECTORY;
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -172,7 +177,8 @@ public final class NodeCommand implements Callable<Integer> {
     NodeSettings settings =
         node.settings(
             workers, chosen.contains(COORDINATOR) ? Optional.of(journal()) : Optional.empty());
-    LinkNotices notices = new LinkNotices(settings, sentence -> tell(err, sentence));
+    LinkNotices notices =
+        new LinkNotices(settings, InstantSource.system(), sentence -> tell(err, sentence));
     Consumer<String> say = sentence -> tell(err, Failures.oneLine(sentence));
     boolean first = true;
     try (Interruption interruption = new Interruption();
@@ -234,10 +240,12 @@ public final class NodeCommand implements Callable<Integer> {
   private NodeFiles files(NodeSettings settings, long limit, Consumer<String> say) {
     if (!Protection.isMutualTls(settings)) {
       throw new ConfigError(
-          "--accept-files would let anyone who can reach this node run code on it; add --key FILE");
+          "--accept-files would let anyone who can reach this node run code on it; use a key,"
+              + " without --insecure or an ssl-engine-provider of your own");
     }
     Path store = ResultDirectory.path(dir).resolve(FileStore.NAME);
     try {
+      createDirectory();
       NodeFiles files = new NodeFiles(FileStore.open(store, limit), settings.cores() > 0, say);
       say.accept(
           "accepts classes and traces, and keeps up to %s in %s"
@@ -358,12 +366,22 @@ public final class NodeCommand implements Callable<Integer> {
     }
     try {
       if (url == null) {
-        Files.createDirectories(ResultDirectory.path(dir));
+        createDirectory();
+        OwnerOnly.createOrRestrict(ResultDirectory.path(dir).resolve(JOURNAL_FILE));
       }
       opened.prepare();
       return opened;
     } catch (IOException | SQLException e) {
       throw SweepConnection.unopened(opened, e);
+    }
+  }
+
+  /** A directory that the user has named and made may have other uses, so it keeps its mode. */
+  private void createDirectory() throws IOException {
+    Path directory = ResultDirectory.path(dir);
+    OwnerOnly.createDirectories(directory);
+    if (dir.equals(DIRECTORY)) {
+      OwnerOnly.restrict(directory);
     }
   }
 

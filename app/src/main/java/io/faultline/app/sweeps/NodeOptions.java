@@ -13,10 +13,12 @@ import io.faultline.sweep.SweepJournal;
 import io.faultline.sweep.run.AkkaFile;
 import io.faultline.sweep.run.KeyFile;
 import io.faultline.sweep.run.Protection;
+import io.faultline.sweep.run.UserKey;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +57,16 @@ final class NodeOptions {
       paramLabel = "FILE",
       description =
           "Key file that protects the cluster with mutual TLS. The first node creates it if it"
-              + " does not exist. Copy it to every other host. Default: no protection.")
+              + " does not exist. Copy it to every other host. Default: your own key, which is"
+              + " created on first use as faultline/cluster.key in $XDG_CONFIG_HOME or ~/.config.")
   private @Nullable String key;
+
+  @Option(
+      names = "--insecure",
+      description =
+          "Use no key and no TLS. Anyone who can reach the port can then run and discard sweeps,"
+              + " and have a node read its files. Every node and submitter needs this option.")
+  private boolean insecure;
 
   @Option(
       names = "--akka-config",
@@ -67,6 +77,16 @@ final class NodeOptions {
   private @Nullable String more;
 
   @Spec private @Nullable CommandSpec spec;
+
+  private final Map<String, String> environment;
+
+  NodeOptions() {
+    this(System.getenv());
+  }
+
+  NodeOptions(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   /** Nodes to join; empty if none was named. */
   List<NodeAddress> joined() {
@@ -107,18 +127,44 @@ final class NodeOptions {
    * @throws ConfigError if they would not protect the node as the user means them to
    */
   NodeSettings settings(int cores, Optional<SweepJournal> journal) {
-    NodeSettings settings = checked(cores, journal);
-    boolean submits = cores == 0 && journal.isEmpty();
     String name = key;
-    if (name != null) {
-      return settings.with(key(name, !submits && begins()));
+    if (name != null && insecure) {
+      throw new ConfigError("--insecure uses no key; leave out either --insecure or --key");
     }
-    if (submits && Protection.isOpenToNetwork(settings)) {
+    Checked checked = checked(cores, journal);
+    NodeSettings settings = checked.settings();
+    boolean submits = cores == 0 && journal.isEmpty();
+    if (name != null) {
+      settings = settings.with(key(name, !submits && begins()));
+    } else if (checked.needsUserKey()) {
+      settings = settings.with(userKey(Protection.isBeyondLoopback(settings), submits));
+    }
+    // A node says these itself, and repeats the warning while it runs.
+    if (submits && insecure) {
       tell(
           "not protected: anyone who can reach this process's port can read or forge its results; "
               + Protection.REMEDY);
+    } else if (submits) {
+      Protection.expiry(settings).flatMap(end -> end.warning(Instant.now())).ifPresent(this::tell);
     }
     return settings;
+  }
+
+  /** Any process creates it, because the nodes and the submitter of one host may start together. */
+  private ClusterKey userKey(boolean beyondLoopback, boolean submits) {
+    UserKey own = UserKey.in(environment);
+    boolean created = own.createIfAbsent();
+    ClusterKey read = own.read(Instant.now());
+    if (beyondLoopback && !submits && begins()) {
+      tell(
+          "copy the key %s to the same place on every other host with scp -p, and keep it secret"
+              .formatted(read.file()));
+    } else if (beyondLoopback && (created || !submits)) {
+      tell(
+          "the key %s must be a copy of the first node's; scp -p copies it from that host"
+              .formatted(read.file()));
+    }
+    return read;
   }
 
   private ClusterKey key(String name, boolean mayCreate) {
@@ -142,7 +188,9 @@ final class NodeOptions {
     err.flush();
   }
 
-  private NodeSettings checked(int cores, Optional<SweepJournal> journal) {
+  private record Checked(NodeSettings settings, boolean needsUserKey) {}
+
+  private Checked checked(int cores, Optional<SweepJournal> journal) {
     NodeAddress reached = listening();
     NodeAddress bound = address("--bind", bind, reached);
     List<NodeAddress> others = joined();
@@ -159,12 +207,12 @@ final class NodeOptions {
               Version.number(),
               SweepSpec.schema(),
               file.settings());
-      if (key == null) {
-        Protection.check(settings, file);
-      } else {
+      if (key != null) {
         Protection.checkForKey(settings, file);
+        return new Checked(settings, false);
       }
-      return settings;
+      Protection.check(settings, file);
+      return new Checked(settings, Protection.needsKey(settings, file, insecure));
     } catch (ConfigException.UnresolvedSubstitution e) {
       throw new ConfigError(
           "--akka-config %s: %s; define it in the file, or set it in the environment"

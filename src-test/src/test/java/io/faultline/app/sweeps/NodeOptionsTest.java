@@ -4,8 +4,10 @@ import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.app.Program;
 import io.faultline.app.Typed;
 import io.faultline.config.ConfigError;
+import io.faultline.sweep.NodeSettings;
 import io.faultline.sweep.run.Protection;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,11 +17,18 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +53,8 @@ class NodeOptionsTest {
   @BeforeAll
   static void makeKeys() throws Exception {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    for (String own : new String[] {"node.p12", "expired.p12 -startdate -2y"}) {
+    for (String own :
+        new String[] {"node.p12", "expired.p12 -startdate -2y", "old.p12 -startdate -80d"}) {
       String options =
           " -genkeypair -alias node -keyalg EC -dname CN=n -storepass secret -keystore ";
       ProcessBuilder command = new ProcessBuilder((options + own).split(" ", -1));
@@ -71,10 +81,26 @@ class NodeOptionsTest {
         .toString();
   }
 
-  private static String described(String text) throws IOException {
-    NodeOptions options =
-        CommandLine.populateCommand(new NodeOptions(), "--akka-config", file("akka.conf", text));
-    return Protection.describe(options.settings(1, Optional.empty()));
+  private static NodeSettings settings(int cores, StringWriter err, String... arguments) {
+    NodeOptions options = new NodeOptions(Map.of("HOME", directory.toString()));
+    new CommandLine(options).setErr(new PrintWriter(err)).parseArgs(arguments);
+    return options.settings(cores, Optional.empty());
+  }
+
+  private static String described(String text, String... further) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("--akka-config", file("akka.conf", text)));
+    arguments.addAll(List.of(further));
+    return Protection.describe(settings(1, new StringWriter(), arguments.toArray(String[]::new)));
+  }
+
+  private static String said(int cores, String... arguments) {
+    StringWriter err = new StringWriter();
+    settings(cores, err, arguments);
+    return err.toString();
+  }
+
+  private static String userKey() {
+    return directory.resolve(".config/faultline/cluster.key").toString();
   }
 
   @ParameterizedTest
@@ -152,7 +178,9 @@ class NodeOptionsTest {
             + "akka.remote.artery.ssl.config-ssl-engine.key-password = ${store-password}"
       })
   void validSettingsOfTlsAreAccepted(String text) throws IOException {
-    assertThat(described(text)).startsWith("protected by TLS");
+    assertThat(described(text))
+        .startsWith("protected by TLS")
+        .endsWith("must sign only this cluster");
   }
 
   @ParameterizedTest
@@ -168,29 +196,95 @@ class NodeOptionsTest {
         "akka-persistence-jdbc.shared-databases.sweeps.db.properties.ssl = true",
         "my-pool { type = Dispatcher, throughput = 1 }"
       })
-  void settingsWithoutTlsAreAcceptedAndSaidToBeOpen(String text) throws IOException {
-    assertThat(described(text)).startsWith("not protected").contains("every user of this host");
-  }
-
-  @Test
-  void aNodeOnAnotherAddressIsOpenToTheNetwork() throws IOException {
-    assertThat(described("akka.remote.artery.bind.hostname = 0.0.0.0"))
-        .contains("anyone who", "--key");
+  void settingsWithoutTlsGetTheUsersKeyUnlessTheNodeIsToBeOpen(String text) throws IOException {
+    assertThat(described(text)).startsWith("protected by TLS").endsWith(userKey());
+    assertThat(described(text, "--insecure"))
+        .startsWith("not protected")
+        .contains("every user of this host");
   }
 
   @ParameterizedTest
-  @CsvSource({"--listen, 10.0.0.1:2552", "--bind, 0.0.0.0:2552"})
-  void aSubmitterBeyondLoopbackSaysThatItIsOpen(String option, String address) {
-    assertThat(saidBySubmitter(option, address)).contains("not protected", "--key").hasLineCount(1);
-    assertThat(saidBySubmitter(option, "127.0.0.1:2552")).isEmpty();
+  @ValueSource(strings = {"tcp", "aeron-udp"})
+  void onlyTheOptionOpensANode(String transport) throws IOException {
+    String text = "akka.remote.artery.transport = " + transport;
+
+    assertThatThrownBy(() -> described(text)).hasMessageContaining("add --insecure");
+    assertThat(described(text, "--insecure")).startsWith("not protected");
   }
 
-  private static String saidBySubmitter(String... arguments) {
-    NodeOptions options = new NodeOptions();
-    StringWriter err = new StringWriter();
-    new CommandLine(options).setErr(new PrintWriter(err)).parseArgs(arguments);
-    options.settings(0, Optional.empty());
-    return err.toString();
+  @Test
+  void anOpenNodeHasNeitherAKeyNorCertificates() {
+    assertThatThrownBy(() -> described(TLS, "--insecure"))
+        .hasMessageContaining("conflicts with --insecure");
+    assertThatThrownBy(() -> described("", "--insecure", "--key", userKey()))
+        .hasMessageContaining("either --insecure or --key");
+  }
+
+  @Test
+  void anOpenNodeOnAnotherAddressIsOpenToTheNetwork() throws IOException {
+    assertThat(described("akka.remote.artery.bind.hostname = 0.0.0.0", "--insecure"))
+        .contains("anyone who", "leave out --insecure");
+  }
+
+  @Test
+  void anOpenSubmitterSaysSo() {
+    assertThat(said(0, "--insecure")).contains("not protected", "--insecure").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--listen, 192.0.2.1:2552", "--bind, 0.0.0.0:2552"})
+  void aNodeBeyondLoopbackSaysWhichFileToCopy(String option, String address) {
+    assertThat(said(1, option, address)).contains("copy the key " + userKey()).hasLineCount(1);
+    assertThat(said(1, option, address, "--join", "127.0.0.1:2551"))
+        .contains(userKey() + " must be a copy of the first node's");
+    assertThat(said(1, option, "127.0.0.1:2552")).isEmpty();
+    assertThat(said(0, option, address)).isEmpty();
+  }
+
+  @Test
+  void aRunningNodeWarnsDailyInTheLastMonthsOfItsKey() {
+    List<String> told = new ArrayList<>();
+    AtomicReference<Instant> now = new AtomicReference<>();
+    NodeSettings settings = settings(1, new StringWriter());
+    Instant end = settings.key().orElseThrow().expiry().certificate().getNotAfter().toInstant();
+    LinkNotices notices = new LinkNotices(settings, now::get, told::add);
+
+    for (long hours : new long[] {3000 * 24, 181 * 24, 100 * 24 + 2, 100 * 24 + 1, 25, -49}) {
+      now.set(end.minus(Duration.ofHours(hours)));
+      notices.aboutKey();
+    }
+
+    assertThat(told)
+        .allSatisfy(line -> assertThat(line).contains(userKey(), "delete it on every host"))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("expires on", "in 100 days"),
+            line -> assertThat(line).contains("in 1 day,"),
+            line -> assertThat(line).contains("expired on", "2 days ago"));
+  }
+
+  @Test
+  void aSubmitterWarnsOfACertificateOnlyNearItsEnd() throws IOException {
+    String old = file("old.conf", TLS.replace("node.p12", "old.p12"));
+
+    assertThat(said(0, "--akka-config", old)).contains("old.p12 expires on", "renew it");
+    assertThat(said(0, "--akka-config", file("new.conf", TLS))).isEmpty();
+  }
+
+  /** A new JVM has yet to load the classes that open a port, so it always takes longer. */
+  @Test
+  void aPortThatOpensTooLateIsNamed() throws Exception {
+    String impatient = file("impatient.conf", "akka.remote.artery.bind.bind-timeout = 1ms");
+    try (Program node =
+        Program.start(
+            directory.resolve("late.log"), "node", "--roles", "worker", "--akka-config", impatient)) {
+      assertThat(node.exitCode()).as(node.said()).isEqualTo(2);
+      assertThat(node.said()).contains("cannot listen at 127.0.0.1:0", "bind-timeout").hasLineCount(1);
+    }
+    assertThat(
+            settings(1, new StringWriter())
+                .effective()
+                .getDuration("akka.remote.artery.bind.bind-timeout"))
+        .isGreaterThanOrEqualTo(Duration.ofMinutes(1));
   }
 
   @ParameterizedTest

@@ -391,7 +391,13 @@ class SweepCommandTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + taken.getLocalPort();
       Typed typed =
-          typed("node", "--listen", address, "--dir", directory.resolve("journal").toString());
+          typed(
+              "node",
+              "--insecure",
+              "--listen",
+              address,
+              "--dir",
+              directory.resolve("journal").toString());
 
       assertThat(typed.exitCode()).isEqualTo(2);
       assertThat(typed.err())

@@ -277,10 +277,10 @@ class BroughtFilesTest {
 
   @Test
   void theOptionIsRefusedWithoutAProtectedLink() {
-    Typed node = Typed.typed("node", "--accept-files", "--dir", path("node"));
+    Typed node = Typed.typed("node", "--insecure", "--accept-files", "--dir", path("node"));
 
     assertThat(node.exitCode()).isEqualTo(2);
-    assertThat(node.err()).contains("--accept-files", "add --key FILE");
+    assertThat(node.err()).contains("--accept-files", "without --insecure");
     assertThat(directory.resolve("node/files")).doesNotExist();
   }
 }

@@ -94,12 +94,17 @@ public final class JoinProbe {
 
   private String sentence(NodeAddress node, Answer answer) {
     if (answer == Answer.NO_TLS) {
-      return node + " does not answer with TLS; if it is a node, restart it with the same --key";
+      return node + " does not answer with TLS; if it is a node, restart it without --insecure";
     }
     return node
-        + (settings.key().isPresent()
-            ? " has another key; copy its key file to this host, and pass that with --key"
-            : " is protected by TLS; copy its key file to this host, and add --key FILE");
+        + settings
+            .key()
+            .map(
+                key ->
+                    " has another key than %s; if that node is yours, copy the key file that it names at its start over this one, or pass it with --key, and start again"
+                        .formatted(key.file()))
+            .orElse(
+                " is protected by TLS; if that node is yours, leave out --insecure, and use a copy of its key");
   }
 
   static Answer ask(NodeAddress node, Optional<ClusterKey> key) {

@@ -7,6 +7,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ShellWords;
 import io.faultline.sweep.ClusterKey;
+import io.faultline.sweep.KeyExpiry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,15 +22,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,6 +47,9 @@ public final class KeyFile {
   private static final int MOST_BYTES = 64 * 1024;
 
   private static final String COPY = "copy the key from the cluster's first node, which creates it";
+
+  private static final String REPLACE =
+      "stop all nodes, delete it on every host, restart the first node, and copy its new key";
 
   private KeyFile() {}
 
@@ -133,29 +133,32 @@ public final class KeyFile {
    * @throws ConfigError if it is unusable or not private; the message continues the file's name
    */
   public static ClusterKey read(Path file, Instant now) {
+    return read(file, now, COPY);
+  }
+
+  /** The remedy is for a file that is missing or is no key. */
+  static ClusterKey read(Path file, Instant now, String remedy) {
     if (Files.isDirectory(file)) {
       throw new ConfigError("is a directory; name a file, such as " + file.resolve("cluster.key"));
     }
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
-        throw foreign();
+        throw foreign(remedy);
       }
-      KeyStore store = opened(file);
+      KeyStore store = opened(file, remedy);
       if (store.size() != 1
           || !store.isKeyEntry(ALIAS)
           || !(store.getCertificate(ALIAS) instanceof X509Certificate certificate)) {
-        throw foreign();
+        throw foreign(remedy);
       }
-      Instant end = certificate.getNotAfter().toInstant();
-      if (now.isAfter(end)) {
-        throw new ConfigError(
-            "expired on %s; delete it on every host, restart the first node, and copy its new key"
-                .formatted(LocalDate.ofInstant(end, ZoneOffset.UTC)));
+      KeyExpiry expiry = new KeyExpiry("the key " + file, certificate, REPLACE);
+      if (expiry.isOver(now)) {
+        throw new ConfigError("expired on " + expiry.day() + "; " + REPLACE);
       }
       checkPrivate(file);
-      return new ClusterKey(store, PASSWORD.toCharArray());
+      return new ClusterKey(file, expiry, store, PASSWORD.toCharArray());
     } catch (NoSuchFileException e) {
-      throw new ConfigError("does not exist; " + COPY, e);
+      throw new ConfigError("does not exist; " + remedy, e);
     } catch (IOException e) {
       throw new ConfigError("cannot be read: " + why(e), e);
     } catch (GeneralSecurityException e) {
@@ -170,13 +173,14 @@ public final class KeyFile {
     try {
       return Files.size(file) <= MOST_BYTES
           && Files.readString(file, ISO_8859_1).contains(alias)
-          && opened(file).isKeyEntry(ALIAS);
+          && opened(file, COPY).isKeyEntry(ALIAS);
     } catch (IOException | GeneralSecurityException | ConfigError another) {
       return false;
     }
   }
 
-  private static KeyStore opened(Path file) throws IOException, GeneralSecurityException {
+  private static KeyStore opened(Path file, String remedy)
+      throws IOException, GeneralSecurityException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = in.readNBytes(MOST_BYTES);
@@ -189,26 +193,24 @@ public final class KeyFile {
       // A damaged checksum looks like another password.
       throw new ConfigError(
           e.getCause() instanceof UnrecoverableKeyException
-              ? "is damaged, or is a key store of your own, which needs --akka-config; " + COPY
-              : "is incomplete, or is not a key that Faultline made; " + COPY,
+              ? "is damaged, or is a key store of your own, which needs --akka-config; " + remedy
+              : "is incomplete, or is not a key that Faultline made; " + remedy,
           e);
     }
   }
 
-  private static String why(IOException failure) {
+  static String why(IOException failure) {
     return failure instanceof AccessDeniedException
         ? "permission denied"
         : Failures.describe(failure);
   }
 
-  private static ConfigError foreign() {
-    return new ConfigError("is not a key that Faultline made; " + COPY);
+  private static ConfigError foreign(String remedy) {
+    return new ConfigError("is not a key that Faultline made; " + remedy);
   }
 
   private static void checkPrivate(Path file) throws IOException {
-    PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-    if (view != null
-        && !PosixFilePermissions.toString(view.readAttributes().permissions()).endsWith("------")) {
+    if (!OwnerOnly.holdsFor(file)) {
       throw new ConfigError(
           "is open to other users; run: chmod 600 " + ShellWords.line(List.of(file.toString())));
     }

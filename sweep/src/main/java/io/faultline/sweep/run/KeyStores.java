@@ -3,6 +3,7 @@ package io.faultline.sweep.run;
 import com.typesafe.config.Config;
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
+import io.faultline.sweep.KeyExpiry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,11 +29,12 @@ final class KeyStores {
   /**
    * Checks the section {@code config-ssl-engine}.
    *
+   * @return when the certificate of this process ends
    * @throws ConfigError if no connection could be made with it
    */
-  static void check(Config engine) {
+  static KeyExpiry check(Config engine) {
     try {
-      checkKey(engine);
+      KeyExpiry expiry = checkKey(engine);
       if (opened(engine, "trust-store").size() == 0) {
         throw new ConfigError(
             "trust-store "
@@ -40,6 +42,7 @@ final class KeyStores {
                 + " has no certificate; import that of the authority");
       }
       checkCiphers(engine.getString("protocol"), engine.getStringList("enabled-algorithms"));
+      return expiry;
     } catch (GeneralSecurityException e) {
       throw new ConfigError("TLS cannot be set up: " + Failures.oneLine(e.getMessage()), e);
     }
@@ -62,7 +65,7 @@ final class KeyStores {
     }
   }
 
-  private static void checkKey(Config engine) throws GeneralSecurityException {
+  private static KeyExpiry checkKey(Config engine) throws GeneralSecurityException {
     KeyStore store = opened(engine, "key-store");
     String subject = "key-store " + engine.getString("key-store");
     String problem = " has no private key; use the store of this node, not that of the authority";
@@ -71,7 +74,8 @@ final class KeyStores {
         try {
           store.getKey(alias, engine.getString("key-password").toCharArray());
           own.checkValidity();
-          return;
+          return new KeyExpiry(
+              "the certificate in " + subject, own, "renew it, and restart this process");
         } catch (UnrecoverableKeyException e) {
           problem = " has a key that cannot be opened; correct key-password";
         } catch (CertificateException e) {

@@ -11,6 +11,8 @@ import com.typesafe.config.ConfigValueType;
 import io.faultline.config.ConfigError;
 import io.faultline.config.UserClasses;
 import io.faultline.config.hocon.NearestName;
+import io.faultline.sweep.ClusterKey;
+import io.faultline.sweep.KeyExpiry;
 import io.faultline.sweep.NoDeployment;
 import io.faultline.sweep.NodeAddress;
 import io.faultline.sweep.NodeSettings;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Protection {
 
   /** What protects an open cluster. */
-  public static final String REMEDY = "add --key FILE to every node and submitter";
+  public static final String REMEDY = "leave out --insecure on every node and submitter";
 
   private static final String TRANSPORT = "akka.remote.artery.transport";
   private static final String TLS = "tls-tcp";
@@ -111,6 +114,37 @@ public final class Protection {
     protection.checkDeployment();
   }
 
+  /**
+   * Checks the settings of a process that has no {@code --key} and has passed {@link #check}.
+   *
+   * @param open whether the user has asked for a process without protection
+   * @return whether it needs the user's key
+   * @throws ConfigError if the file says otherwise
+   */
+  public static boolean needsKey(NodeSettings settings, AkkaFile file, boolean open) {
+    Protection protection = new Protection(settings.effective());
+    boolean own = hasTls(protection.effective);
+    if (own && open) {
+      throw new ConfigError(TRANSPORT + " conflicts with --insecure; remove one of them");
+    }
+    if (!own && !open && protection.stated(file).contains(TRANSPORT)) {
+      throw new ConfigError(
+          TRANSPORT + " turns TLS off; remove it, or add --insecure to let everyone in");
+    }
+    return !own && !open;
+  }
+
+  /** When the key or certificate of a process that is about to start ends, if that is known. */
+  public static Optional<KeyExpiry> expiry(NodeSettings settings) {
+    Config config = settings.effective();
+    if (settings.key().isEmpty()
+        && hasTls(config)
+        && STORES.equals(SECTIONS.get(config.getString(PROVIDER)))) {
+      return Optional.of(KeyStores.check(config.getConfig(STORES)));
+    }
+    return settings.key().map(ClusterKey::expiry);
+  }
+
   /** Whether TLS is known to keep out every peer without a trusted certificate. */
   public static boolean isMutualTls(NodeSettings settings) {
     if (settings.key().isPresent()) {
@@ -122,29 +156,30 @@ public final class Protection {
         && (section.equals(ROTATING) || (section.equals(STORES) && config.getBoolean(MUTUAL)));
   }
 
-  /** Whether other hosts can reach a process that asks nothing of its peers. */
-  public static boolean isOpenToNetwork(NodeSettings settings) {
+  /** Whether other hosts can reach a process. */
+  public static boolean isBeyondLoopback(NodeSettings settings) {
     Config config = settings.effective();
-    return !hasTls(config)
-        && !Stream.of("canonical", "bind")
-            .map(side -> config.getString("akka.remote.artery." + side + ".hostname"))
-            .allMatch(host -> new NodeAddress(host, 0).isLoopback());
+    return !Stream.of("canonical", "bind")
+        .map(side -> config.getString("akka.remote.artery." + side + ".hostname"))
+        .allMatch(host -> new NodeAddress(host, 0).isLoopback());
   }
 
   /** One sentence that says who can use a node whose settings have been checked. */
   public static String describe(NodeSettings settings) {
     if (settings.key().isPresent()) {
-      return "protected by TLS: this node accepts only peers that have its key";
+      return "protected by TLS: this node accepts only peers that have its key, "
+          + settings.key().get().file();
     }
     Config config = settings.effective();
     if (!hasTls(config)) {
-      return isOpenToNetwork(settings)
+      return isBeyondLoopback(settings)
           ? "not protected: anyone who can reach its port can run experiments on this node and read its files as traces; "
               + REMEDY
-          : "not protected: TLS is off, so every user of this host can run experiments on this node";
+          : "not protected: TLS is off, so every user of this host can run and discard sweeps on this node; "
+              + REMEDY;
     }
     return isMutualTls(settings)
-        ? "protected by TLS: this node accepts only peers with a certificate that it trusts"
+        ? "protected by TLS: this node accepts every certificate of the authority that it trusts, so that authority must sign only this cluster"
         : "TLS is on, but " + config.getString(PROVIDER) + " decides which peers this node accepts";
   }
 
@@ -186,7 +221,8 @@ public final class Protection {
       stated.forEach(this::checkSection);
       return;
     }
-    String remedy = ", but TLS is off; set " + TRANSPORT + " = " + TLS + " in --akka-config";
+    String remedy =
+        ", but TLS is off in these settings; set " + TRANSPORT + " = " + TLS + " in --akka-config";
     for (String key : stated) {
       if (isBelow(key, SSL)) {
         throw new ConfigError(key + " is set" + remedy);
@@ -199,7 +235,7 @@ public final class Protection {
       throw new ConfigError(
           "the included file "
               + file.missing().get(0)
-              + " does not exist, and TLS is off without it; correct or remove the include");
+              + " does not exist, and these settings have no TLS without it; correct or remove the include");
     }
   }
 
