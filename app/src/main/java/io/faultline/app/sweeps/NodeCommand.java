@@ -147,7 +147,7 @@ public final class NodeCommand implements Callable<Integer> {
             + " environment variable "
             + PASSWORD
             + ".",
-        "A password in the --journal URL is visible to every user of this host."
+        "A password in the --journal URL is refused, because every user of this host could read it."
       })
   private @Nullable String passwordFile;
 

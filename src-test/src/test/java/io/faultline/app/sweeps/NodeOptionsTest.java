@@ -28,7 +28,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -276,9 +275,16 @@ class NodeOptionsTest {
     String impatient = file("impatient.conf", "akka.remote.artery.bind.bind-timeout = 1ms");
     try (Program node =
         Program.start(
-            directory.resolve("late.log"), "node", "--roles", "worker", "--akka-config", impatient)) {
+            directory.resolve("late.log"),
+            "node",
+            "--roles",
+            "worker",
+            "--akka-config",
+            impatient)) {
       assertThat(node.exitCode()).as(node.said()).isEqualTo(2);
-      assertThat(node.said()).contains("cannot listen at 127.0.0.1:0", "bind-timeout").hasLineCount(1);
+      assertThat(node.said())
+          .contains("cannot listen at 127.0.0.1:0", "bind-timeout")
+          .hasLineCount(1);
     }
     assertThat(
             settings(1, new StringWriter())
