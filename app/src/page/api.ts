@@ -1,5 +1,7 @@
 /** What the server says, as the records of the package `serve` have it, and how it is asked. */
 
+import { authorization } from "./token";
+
 export type Unit = "COUNT" | "TIME" | "RATE" | "SHARE";
 export type Entry = { kind: string; source: string; description: string };
 export type Term = { words: string[]; meaning: string };
@@ -184,8 +186,9 @@ async function ask(
   body?: string,
   tries = TRIES,
 ): Promise<Response> {
-  const post = body && { method: "POST", headers: { "Content-Type": "application/json" }, body };
-  const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, { signal, ...post }).catch(() => {
+  const headers = { ...authorization(), ...(body && { "Content-Type": "application/json" }) };
+  const request = { signal, headers, ...(body && { method: "POST", body }) };
+  const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, request).catch(() => {
     throw new Error("The server is not responding. Check that faultline serve is still running.");
   });
   if (response.ok) return response;

@@ -8,11 +8,13 @@ import { poll } from "./poll";
 import { RunView } from "./run-view";
 import { savedView } from "./saved-view";
 import { learn } from "./terms";
+import { keepToken } from "./token";
 
 const VIEWS = { run: "Run", tour: "Tour", advise: "Advise" };
 const LOOK_MILLIS = 4000;
 
 async function begin(main: HTMLElement): Promise<void> {
+  keepToken();
   const state = new Link("").all();
   const view = state.view === "advise" || state.view === "tour" ? state.view : "run";
   const links = Object.entries(VIEWS).map(([key, name]) =>

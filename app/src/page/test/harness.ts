@@ -41,11 +41,19 @@ writeFileSync(
 
 cpSync(join(checkout, "docs/samples/own-heuristic/src/main/java/example/Doubling.java"), join(folder, "Doubling.java"));
 
-const serveCommand = ["serve", "work", "--no-cache", "--port", "0", "--class-path", "Doubling.java"];
-const server = spawn("faultline", serveCommand, options);
-process.on("exit", () => server.kill());
-export const address = /http:\S+/.exec(`${await once(server.stdout, "data")}`)?.[0];
-const browser = await chromium.launch({
+/** Starts a server, and gives the address that it prints. */
+export async function serve(...words: string[]): Promise<[ChildProcess, URL]> {
+  const child = spawn("faultline", ["serve", "--no-cache", ...words], options);
+  process.on("exit", () => child.kill());
+  return [child, new URL(`${/http:\S+/.exec(`${await once(child.stdout, "data")}`)}`)];
+}
+
+const [server, first] = await serve("work", "--port", "0", "--class-path", "Doubling.java");
+export const printed = first.href;
+export const address = `${first.origin}/`;
+export const token = `${first.searchParams.get("token")}`;
+export const authorization = `Bearer ${token}`;
+export const browser = await chromium.launch({
   executablePath: typed("command -v chromium").trim(),
   args: ["--disable-gpu", "--disable-quic", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
 });
@@ -61,6 +69,7 @@ page.on("console", (message) => /Content Security/.test(message.text()) && troub
 const isOwn = (url: string) =>
   url.includes(`${address}`) || url.startsWith(`file://${folder}/`) || url.startsWith("blob:null/");
 page.on("request", (request) => isOwn(request.url()) || troubles.push(request.url()));
+await page.goto(`${printed}#view=advise`);
 afterEach(() => assert.deepEqual(troubles.splice(0), []));
 after(async () => {
   await browser.close();

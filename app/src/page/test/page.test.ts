@@ -1,5 +1,6 @@
 /** All browser tests. They share one server and one browser, so they are one file to the test runner. */
 
+import "./access";
 import "./run";
 import "./saved";
 import "./map";

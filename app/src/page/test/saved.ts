@@ -193,7 +193,7 @@ test("a recording stands beside its emulation, with the numbers of validate", as
 test("a damaged file gets one line", async () => {
   await open(save("broken-recording", "timed.csv", "format\n2\n"));
   assert.match(await page.getByRole("alert").innerText(), /^work\/broken-recording\/timed.csv:2: format must be 1.*$/);
-  await open(save("broken-curve", "curve.json", '{"lines": [{"name": "a"}]}'));
+  await open(save("broken-curve", "curve.json", '{"xUnit": "", "lines": [{"name": "a"}]}'));
   assert.equal(
     await page.getByRole("alert").innerText(),
     "work/broken-curve does not contain a valid Faultline curve.",

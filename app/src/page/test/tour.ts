@@ -9,14 +9,17 @@ import type { Batch } from "../fault/faults";
 import { count, sum } from "../figures";
 import { CONCLUSION, type Details, facts, STEPS } from "../tour/steps";
 import * as trap from "../tour/trap";
-import { address, finished, folder, inspect, link, page, press } from "./harness";
+import { address, authorization, finished, folder, inspect, link, page, press } from "./harness";
 
 const SEEDS = 30;
 const TRAP_SEEDS = 10;
 const tour = page.getByRole("region", { name: "Guided tour" });
 
 async function run<T = Finished>(parameters: Parameters = {}, job = "run"): Promise<T> {
-  const events = await (await fetch(`${address}api/${job}?${new URLSearchParams(parameters)}`)).text();
+  const response = await fetch(`${address}api/${job}?${new URLSearchParams(parameters)}`, {
+    headers: { authorization },
+  });
+  const events = await response.text();
   return JSON.parse(/^event: done\ndata: (.*)$/m.exec(events)?.[1] ?? events);
 }
 

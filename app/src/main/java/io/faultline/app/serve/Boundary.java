@@ -13,7 +13,7 @@ import java.util.Map;
 /**
  * Decides whether a path stays inside the served directories, without looking at anything outside
  * them. {@link Path#toRealPath} cannot do that: it resolves {@code d/../x/../d/a.conf} only if
- * {@code x} exists.
+ * {@code x} exists. A hidden file or directory below a served one counts as outside.
  */
 final class Boundary {
 
@@ -84,6 +84,7 @@ final class Boundary {
   }
 
   private boolean isBelowRoot(Path real) {
-    return roots.stream().anyMatch(real::startsWith);
+    return roots.stream()
+        .anyMatch(root -> real.startsWith(root) && !("/" + root.relativize(real)).contains("/."));
   }
 }

@@ -25,6 +25,9 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
   /** A cell of a map has no file of its own, so the page offers its experiment under this name. */
   private static final String CELL_FILE = "cell.conf";
 
+  /** The experiment in the directory of a run or a recording. */
+  static final String SAVED_FILE = "experiment.conf";
+
   Choice(ExperimentReader reader, String command) {
     this(reader, reader.read(), command);
   }
@@ -73,9 +76,7 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
       return named;
     }
     Path path = folders.path(named);
-    return Files.isDirectory(path)
-        ? folders.checked(path.resolve("experiment.conf")).toString()
-        : named;
+    return Files.isDirectory(path) ? folders.checked(path.resolve(SAVED_FILE)).toString() : named;
   }
 
   static ExperimentReader reader(String source, Folders folders) {
@@ -85,9 +86,14 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
     if (SuiteRows.has(source, folders)) {
       return SuiteRows.reader(source);
     }
-    return TraceExperiment.isTrace(source)
-        ? ExperimentReader.of(source)
-        : ExperimentReader.file(Path.of(source), folders::guard);
+    return GuardedReading.reader(
+        folders,
+        guard -> {
+          guard.accept(Path.of(source));
+          return TraceExperiment.isTrace(source)
+              ? ExperimentReader.of(source)
+              : ExperimentReader.file(Path.of(source), guard);
+        });
   }
 
   /** The command line's message would suggest that a file of that name was looked for. */

@@ -142,8 +142,14 @@ final class CurveCells implements MapSource {
           reader.set(
               StoredText.checked(setting.getKey()) + "=" + StoredText.checked(setting.getValue()));
     }
-    reader.traces().forEach(folders::guard);
-    reader = reader.seed(seed);
+    ExperimentReader seeded = reader.seed(seed);
+    reader =
+        GuardedReading.reader(
+            folders,
+            guard -> {
+              seeded.traces().forEach(guard);
+              return seeded;
+            });
     return scale() == 1
         ? reader
         : ExperimentReader.text(

@@ -61,11 +61,11 @@ record FinishedWork(String kind, Object content) {
     return new FinishedWork(
         work.word(),
         switch (work) {
-          case RUN -> json(file);
+          case RUN -> own(file, json(file), "experimentSha256");
           case SWEEP -> table(folders.sweep(source).table());
           case UNFINISHED -> folders.sweep(source).progress();
-          case CURVE -> listing(file, "lines", "name");
-          case COMPARISON -> comparison(listing(file, "metrics", "name"));
+          case CURVE -> own(file, listing(file, "lines", "name"), "xUnit");
+          case COMPARISON -> comparison(own(file, listing(file, "metrics", "name"), "statement"));
           case SUITE -> suite(file);
           case REPRODUCTION -> reproduction(listing(file, "cells", "row", "column", "role"));
           case RECORDING -> source;
@@ -94,6 +94,14 @@ record FinishedWork(String kind, Object content) {
     } catch (IOException e) {
       throw Failures.unreadable(file, e);
     }
+  }
+
+  /** Another program may use the same name for a file, and the page must not get its content. */
+  private static ObjectNode own(Path file, ObjectNode content, String key) {
+    if (!content.has(key)) {
+      throw new ConfigError(file + " has no " + key + ", so it is not a result of Faultline");
+    }
+    return content;
   }
 
   /** An object with a list, of which each element has some texts. */

@@ -101,7 +101,7 @@ final class Folders {
       throw new Refusal(
           Refusal.FORBIDDEN,
           Failures.oneLine(path.toString())
-              + " does not exist, or is outside the directories given to faultline serve");
+              + " does not exist, or is hidden or outside the directories given to faultline serve");
     }
     return path;
   }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Keeps other sites out, which any page that the user has open could otherwise send here.
+ * Keeps out other users, and other sites, which any page that the user has open could send here.
  *
  * @param host what the server was told to listen on
  */
-record Gate(String host) {
+record Gate(String host, Token token) {
 
   /** A foreign name may have been made to lead here; an address in digits cannot. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}|\\[[0-9a-f:.]+]");
@@ -24,6 +24,10 @@ record Gate(String host) {
 
   /** In bytes. The output of {@code sysctl -a} has about a tenth of it. */
   static final int LARGEST_BODY = 1 << 20;
+
+  static boolean isForApi(HttpRequest request) {
+    return request.getUri().path().startsWith("/api/");
+  }
 
   /** Whether a request has a body that may be read. */
   boolean admitsBody(HttpRequest request) {
@@ -55,6 +59,12 @@ record Gate(String host) {
             && header(request, "sec-fetch-dest").equals(Optional.of("document"));
     if (otherOrigin || (otherSite && !followsLink)) {
       throw new Refusal(Refusal.FORBIDDEN, "requests from another origin are not allowed");
+    }
+    if (!token.admits(request)) {
+      throw new Refusal(
+          Refusal.NO_TOKEN,
+          "The token is missing, or the server has a new one. Open the address that faultline serve"
+              + " printed, or send its token in the header 'Authorization: Bearer TOKEN'.");
     }
     if (request.getUri().path().equals(POSTED)) {
       checkPost(request);

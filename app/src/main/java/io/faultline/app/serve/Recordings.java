@@ -5,6 +5,7 @@ import io.faultline.validation.validate.StepwiseValidation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 
 /** Emulates what {@code faultline record} wrote, within the served directories and the limits. */
 final class Recordings {
@@ -28,15 +29,8 @@ final class Recordings {
         FinishedWork.checkSize(file);
       }
     }
-    TimedRecording recording = TimedRecording.read(directory, folders::guard);
-    if (recording.runs().size() > MOST_RUNS) {
-      throw new Refusal(
-          Refusal.TOO_LARGE,
-          "the web UI allows at most %d runs per recording, but this one has %d; use 'faultline validate' instead"
-              .formatted(MOST_RUNS, recording.runs().size()));
-    }
-    StepwiseValidation validation = new StepwiseValidation(directory, recording, folders::guard);
-    validation.experiments().forEach(run -> limits.check(run, "validate"));
+    StepwiseValidation validation =
+        GuardedReading.of(folders, guard -> checked(directory, guard, limits));
     return progress -> {
       try {
         return validation.run(progress);
@@ -45,5 +39,19 @@ final class Recordings {
         throw new CancellationException("the job was cancelled");
       }
     };
+  }
+
+  private static StepwiseValidation checked(Path directory, Consumer<Path> guard, Limits limits) {
+    guard.accept(directory.resolve(Choice.SAVED_FILE));
+    TimedRecording recording = TimedRecording.read(directory, guard);
+    if (recording.runs().size() > MOST_RUNS) {
+      throw new Refusal(
+          Refusal.TOO_LARGE,
+          "the web UI allows at most %d runs per recording, but this one has %d; use 'faultline validate' instead"
+              .formatted(MOST_RUNS, recording.runs().size()));
+    }
+    StepwiseValidation validation = new StepwiseValidation(directory, recording, guard);
+    validation.experiments().forEach(run -> limits.check(run, "validate"));
+    return validation;
   }
 }

@@ -4,6 +4,7 @@ package io.faultline.app.serve;
 final class Refusal extends RuntimeException {
 
   static final int WRONG = 400;
+  static final int NO_TOKEN = 401;
   static final int FORBIDDEN = 403;
   static final int UNKNOWN = 404;
   static final int TOO_SLOW = 408;

@@ -16,6 +16,7 @@ import io.faultline.study.runs.ResultCache;
 import io.faultline.sweep.results.SweepReport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,8 @@ record Routes(
 
   HttpResponse answer(HttpRequest request) {
     return servedOrRefused(request)
+        .addHeaders(gate.token().cookieFor(request).stream().toList())
+        .addHeader(RawHeader.create("Referrer-Policy", "same-origin"))
         .addHeader(
             RawHeader.create(
                 "Content-Security-Policy",
@@ -87,7 +90,9 @@ record Routes(
       }
       return served(request.getUri().path(), request.getUri().query());
     } catch (Refusal refusal) {
-      return line(refusal.status, refusal);
+      return refusal.status == Refusal.NO_TOKEN
+          ? locked(request, refusal)
+          : line(refusal.status, refusal);
     } catch (ConfigError | IllegalUriException | InvalidPathException | IOException wrong) {
       return line(Refusal.WRONG, wrong);
     } catch (InterruptedException ending) {
@@ -207,17 +212,29 @@ record Routes(
     return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, Streams.json(content));
   }
 
-  private static HttpResponse file(String path) throws IOException {
+  private static HttpResponse locked(HttpRequest request, Refusal refusal) {
+    return (Gate.isForApi(request) ? line(refusal.status, refusal) : resource("locked.html"))
+        .withStatus(refusal.status)
+        .addHeader(RawHeader.create("WWW-Authenticate", "Bearer"));
+  }
+
+  private static HttpResponse file(String path) {
     String resource = FILES.get(path);
     if (resource == null) {
       throw new Refusal(Refusal.UNKNOWN, "not found; the web UI is at /");
     }
+    return resource(resource);
+  }
+
+  private static HttpResponse resource(String resource) {
     String kind = resource.substring(resource.lastIndexOf('.') + 1);
     ContentType type =
         ContentTypes.parse("text/" + (kind.equals("js") ? "javascript" : kind) + "; charset=UTF-8");
     try (InputStream in =
         Objects.requireNonNull(Routes.class.getResourceAsStream(resource), resource)) {
       return HttpResponse.create().withEntity(type, in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

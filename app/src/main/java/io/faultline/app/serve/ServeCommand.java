@@ -3,8 +3,11 @@ package io.faultline.app.serve;
 import io.faultline.app.console.CacheOption;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,8 +26,10 @@ import picocli.CommandLine.Spec;
     name = "serve",
     description = {
       "Explore experiments in a web UI.",
-      "Starts a local web server. Changing a setting reruns the experiment and redraws"
-          + " the charts. Press Ctrl-C to stop the server."
+      "Starts a local web server and prints its address, which has a secret token so that only"
+          + " you can use it. Changing a setting reruns the experiment and redraws the charts."
+          + " Press Ctrl-C to stop the server.",
+      "A script sends the token in the header 'Authorization: Bearer TOKEN'."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -39,8 +44,8 @@ public final class ServeCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "DIR",
       description =
-          "Directories with experiments, traces and results that the web UI may open. No"
-              + " other files are read.")
+          "Directories with experiments, traces and results that the web UI may open. Hidden"
+              + " files and files elsewhere are not read.")
   private final List<Path> folders = new ArrayList<>();
 
   @Option(
@@ -53,8 +58,8 @@ public final class ServeCommand implements Callable<Integer> {
       names = "--host",
       paramLabel = "ADDRESS",
       description =
-          "Address to listen on. There is no authentication, so anyone who can reach it"
-              + " can use the server. Default: ${DEFAULT-VALUE}.")
+          "Address to listen on. The connection is not encrypted, so use an SSH tunnel to cross"
+              + " a network that others can read. Default: ${DEFAULT-VALUE}.")
   private String host = "127.0.0.1";
 
   @Option(
@@ -95,12 +100,26 @@ public final class ServeCommand implements Callable<Integer> {
             new Limits(runs, accesses),
             () -> caching.open(err))) {
       PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+      keepOutputPrivate(err);
       out.println("Open " + server.address() + " in a browser. Press Ctrl-C to stop the server.");
       out.flush();
       warmUp();
       server.awaitEnd();
     }
     return CommandLine.ExitCode.OK;
+  }
+
+  /** After {@code serve >log}, the usual umask would let everybody read the token. */
+  private static void keepOutputPrivate(PrintWriter err) {
+    Path output = Path.of("/dev/stdout");
+    try {
+      if (Files.isRegularFile(output)) {
+        Files.setPosixFilePermissions(output, PosixFilePermissions.fromString("rw-------"));
+      }
+    } catch (IOException notOurs) {
+      err.println("Note: the token goes to a file that only its owner can make private.");
+      err.flush();
+    }
   }
 
   /** While the browser starts, so that the first change meets compiled code. */

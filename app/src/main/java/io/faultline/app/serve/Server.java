@@ -31,6 +31,10 @@ final class Server implements AutoCloseable {
       # a long trace is read before the first answer
       akka.http.server { request-timeout = 10m, idle-timeout = 11m, server-header = "" }
       akka.http.server.parsing.illegal-header-warnings = off
+      # the log of a malformed request would have its address, and so the token
+      akka.http.server.parsing.error-logging-verbosity = off
+      # a browser sends the cookies of all servers on this host
+      akka.http.server.parsing { cookie-parsing-mode = raw, max-header-value-length = 64k }
       """;
 
   private static final Duration BODY_TIME = Duration.ofSeconds(30);
@@ -52,9 +56,10 @@ final class Server implements AutoCloseable {
             Behaviors.empty(),
             "serve",
             ConfigFactory.parseString(SETTINGS).withFallback(ConfigFactory.defaultReference()));
+    Token token = new Token();
     Routes routes =
         new Routes(
-            new Gate(host.toLowerCase(Locale.ROOT)),
+            new Gate(host.toLowerCase(Locale.ROOT), token),
             folders,
             limits,
             catalogue,
@@ -72,7 +77,8 @@ final class Server implements AutoCloseable {
               .join()
               .localAddress()
               .getPort();
-      address = "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + bound + "/";
+      String name = host.contains(":") ? "[" + host + "]" : host;
+      address = "http://" + name + ":" + bound + "/" + token.query();
     } catch (CompletionException e) {
       close();
       throw new ConfigError(
@@ -98,6 +104,7 @@ final class Server implements AutoCloseable {
         .handle((body, late) -> body == null ? request : request.withEntity(body));
   }
 
+  /** The address for a first visit, which has the token. */
   String address() {
     return address;
   }

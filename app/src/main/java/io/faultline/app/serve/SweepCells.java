@@ -52,8 +52,14 @@ record SweepCells(ServedSweep sweep, Folders folders) implements MapSource {
       runsOfValue /= values.size();
       point += index * runsOfValue;
     }
-    spec.traces().forEach(folders::guard);
-    Experiment experiment = spec.experiment(spec.point(point)).reseeded(seed);
+    int chosen = point;
+    Experiment experiment =
+        GuardedReading.of(
+            folders,
+            guard -> {
+              spec.traces().forEach(guard);
+              return spec.experiment(spec.point(chosen)).reseeded(seed);
+            });
     return ExperimentReader.text(experiment.name(), experiment.render());
   }
 }

@@ -83,7 +83,8 @@ class InquiryTest {
     Socket socket =
         new Socket(InetAddress.getLoopbackAddress(), URI.create(server.address()).getPort());
     socket.setSoTimeout(60_000);
-    String head = start + " HTTP/1.1\r\nConnection: close\r\n" + headers.replace(";", "\r\n");
+    String all = "Authorization: " + Owner.authorization(server.address()) + ";" + headers;
+    String head = start + " HTTP/1.1\r\nConnection: close\r\n" + all.replace(";", "\r\n");
     socket.getOutputStream().write((head + "\r\n\r\n" + body).getBytes(StandardCharsets.UTF_8));
     return socket;
   }

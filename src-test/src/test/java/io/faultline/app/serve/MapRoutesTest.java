@@ -115,7 +115,11 @@ class MapRoutesTest {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
         .build()
-        .send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
+        .send(
+            HttpRequest.newBuilder(address)
+                .header("Authorization", Owner.authorization(server.address()))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
   }
 
   private JsonNode done(String route, String... query) throws IOException, InterruptedException {

@@ -71,7 +71,9 @@ class ServerTest {
         .write(
             ("GET "
                     + path
-                    + " HTTP/1.1\r\nConnection: close\r\n"
+                    + " HTTP/1.1\r\nConnection: close\r\nAuthorization: "
+                    + Owner.authorization(server.address())
+                    + "\r\n"
                     + headers.replace(";", "\r\n")
                     + "\r\n\r\n")
                 .getBytes(StandardCharsets.UTF_8));
