@@ -156,7 +156,7 @@ def rank(page: str) -> float:
     """A search prefers the guides, and lists notes and history last."""
     if re.match(r"reference/", page):
         return 0.9
-    if re.match(r"evidence/|findings/", page):
+    if re.match(r"evidence|findings/", page):
         return 0.8
     return 0.5 if re.match(r"source/|upgrading", page) else 1
 

@@ -6,7 +6,7 @@ import io.faultline.protocol.Parameters;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Designs for the global counter, written with the public API. README.md compares them. */
+/** Designs for the global counter, written with the public API. See trade-offs.conf. */
 public final class Ideas implements FaultAwareHeuristic {
 
   public enum Idea {

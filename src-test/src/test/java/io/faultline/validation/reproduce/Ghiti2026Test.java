@@ -59,9 +59,7 @@ class Ghiti2026Test {
 
     MarkdownTable manual =
         new MarkdownTable(
-            Path.of("../docs/evidence/zswap-and-zram.md"),
-            "## The zswap readahead bypass",
-            Baseline.UPDATE);
+            Path.of("src/test/resources/recordings/validation.md"), "### Ghiti", Baseline.UPDATE);
     for (Cell cell : CELLS) {
       manual.hasRow(
           key(cell), cell.published(), String.format(Locale.ROOT, "%.2f", table.get(key(cell))));

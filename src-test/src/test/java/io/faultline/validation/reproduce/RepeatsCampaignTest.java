@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RepeatsCampaignTest {
 
-  private static final Path PAGE = Path.of("../docs/accuracy.md");
+  private static final Path PAGE = Path.of("src/test/resources/recordings/validation.md");
   private static final Sampling SAMPLING = new Sampling(3, 1);
   private static final String THROUGHPUT = "throughput (MB/s)";
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class StoredClaims {
 
   private static final Path FILE = Path.of("../docs/claims.tsv");
-  private static final Path PAGE = Path.of("../docs/accuracy.md");
+  private static final Path PAGE = Path.of("../docs/evidence.md");
   private static final String HEADER = "table\tscale\tclaim\temulated\tinterval\tverdict";
   private static final String COLUMNS =
       "| Table | Claim | Published | Emulated | 95 % CI | `--scale` | Verdict |\n";

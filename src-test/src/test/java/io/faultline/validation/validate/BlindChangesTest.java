@@ -9,6 +9,7 @@ import io.faultline.study.grade.Grade.Level;
 import io.faultline.study.grade.TrackRecord;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,7 @@ class BlindChangesTest {
 
   private static final Path SET = Path.of("src/test/resources/recordings/timed/changes");
   private static final Path ACCURACY = Path.of("../docs/accuracy.md");
+  private static final Path NOTES = Path.of("src/test/resources/recordings/validation.md");
   private static final Path README = Path.of("../README.md");
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -50,15 +52,17 @@ class BlindChangesTest {
         each.confirmed(),
         each.contradicted()
       };
-      new MarkdownTable(ACCURACY, "## Verdicts", UPDATE).hasRow(row);
+      new MarkdownTable(NOTES, "### Settings and kernels", UPDATE).hasRow(row);
     }
     TrackRecord firm = totals.byGrade().get(0);
-    assertThat(README)
-        .content()
-        .containsIgnoringWhitespaces(
-            firm.confirmed() + " of " + firm.verdicts(),
-            totals.largeFirm() + " of the " + totals.large());
-    MarkdownTable large = new MarkdownTable(ACCURACY, "### Large changes", UPDATE);
+    for (Path page : List.of(README, ACCURACY)) {
+      assertThat(page)
+          .content()
+          .containsIgnoringWhitespaces(
+              firm.confirmed() + " of " + firm.verdicts(),
+              totals.largeFirm() + " of the " + totals.large());
+    }
+    MarkdownTable large = new MarkdownTable(NOTES, "### Large changes", UPDATE);
     large.hasRow("All", totals.large());
     large.hasRow("With a firm verdict", totals.largeFirm());
     large.hasRow(

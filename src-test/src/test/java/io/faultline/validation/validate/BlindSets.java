@@ -5,7 +5,7 @@ import io.faultline.study.output.Figures;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The table of the blind sets of times in docs/accuracy.md. */
+/** The table of the blind sets of times in the validation notes. */
 final class BlindSets {
 
   private BlindSets() {}
@@ -13,7 +13,10 @@ final class BlindSets {
   /** Checks or writes the row of a set, from the summary of {@code validate}. */
   static void has(String label, JsonNode summary, boolean update) throws IOException {
     JsonNode ofLong = summary.at("/headline/shareOfLongWithin25Percent");
-    new MarkdownTable(Path.of("../docs/accuracy.md"), "### Times in every blind set", update)
+    new MarkdownTable(
+            Path.of("src/test/resources/recordings/validation.md"),
+            "### Times in every blind set",
+            update)
         .hasRow(
             label,
             summary.get("times"),

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A row of {@code known-errors.tsv}: an emulated value that is outside the tolerance of its test.
  *
  * @param check the name that the test gives to {@link KnownErrors#of}
- * @param page the name of the page in {@code docs/reference} that shows the cause
+ * @param page the name of the page in {@code docs/reference} about the subsystem at fault
  */
 record KnownError(
     String check,

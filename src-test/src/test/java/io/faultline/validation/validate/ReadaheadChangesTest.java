@@ -34,6 +34,7 @@ class ReadaheadChangesTest {
   private static final Path SET = Path.of("src/test/resources/recordings/timed/readahead-changes");
   private static final ReadaheadChanges STORED = new ReadaheadChanges(SET);
   private static final Path ACCURACY = Path.of("../docs/accuracy.md");
+  private static final Path NOTES = Path.of("src/test/resources/recordings/validation.md");
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final double LARGE_FACTOR = 1.2;
 
@@ -72,7 +73,7 @@ class ReadaheadChangesTest {
     List<TrackRecord> byGrade = ChangeTotals.of(changes).byGrade();
     assertThat(TrackRecord.READAHEAD).isEqualTo(byGrade);
 
-    MarkdownTable table = new MarkdownTable(ACCURACY, "### Comparisons of readahead", UPDATE);
+    MarkdownTable table = new MarkdownTable(NOTES, "### Comparisons of readahead", UPDATE);
     for (TrackRecord each : byGrade) {
       table.hasRow(
           "A %s is %s (%s)".formatted(each.subject(), each.claim(), each.level()),
@@ -86,7 +87,7 @@ class ReadaheadChangesTest {
     assertThat(ACCURACY)
         .content()
         .containsIgnoringWhitespaces(
-            ReadaheadChanges.firmAndConfirmed(large) + " of the " + large.size());
+            firm, ReadaheadChanges.firmAndConfirmed(large) + " of the " + large.size());
     hasScores("First result", changes);
   }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Large folios on Linux 6.12 and 7.3. {@code -Dfaultline.test.update=true} rewrites their tables in
- * docs/evidence/large-folios.md.
+ * docs/evidence.md.
  */
 class RecordedFoliosTest {
 
@@ -129,8 +129,8 @@ class RecordedFoliosTest {
   @Tag("large-folios")
   @ParameterizedTest
   @CsvSource({
-    "tuning, ../docs/evidence/large-folios.md, ## Workloads used for development",
-    "held-out, ../docs/evidence/large-folios.md, ## Held-out workloads"
+    "tuning, src/test/resources/recordings/validation.md, ### Workloads used for development",
+    "held-out, ../docs/evidence.md, ### Held-out workloads"
   })
   void theMedianErrorsAreAtMostFivePercent(String set, Path page, String heading)
       throws IOException {
@@ -182,8 +182,8 @@ class RecordedFoliosTest {
   private static void hasGain(String label, double small, double large) throws IOException {
     assertThat(large).isLessThan(small);
     new MarkdownTable(
-            Path.of("../docs/evidence/large-folios.md"),
-            "## Swapping out to a RAM disk",
+            Path.of("../docs/evidence.md"),
+            "### Swapping out to a RAM disk",
             Boolean.getBoolean("faultline.test.update"))
         .hasRow(
             label,

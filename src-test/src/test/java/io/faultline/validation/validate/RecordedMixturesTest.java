@@ -22,9 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The two tests of threads that share readahead state, which docs/evidence/readahead.md describes.
- * Each is also applied to the kernel against itself, because a test that the kernel fails says
- * nothing.
+ * The two tests of threads that share readahead state, which docs/evidence.md describes. Each is
+ * also applied to the kernel against itself, because a test that the kernel fails says nothing.
  */
 @Tag("integration")
 class RecordedMixturesTest {
@@ -82,8 +81,8 @@ class RecordedMixturesTest {
         .as("the metric collapsed")
         .isCloseTo(recorded, within(SHARE_TOLERANCE));
     new MarkdownTable(
-            Path.of("../docs/evidence/readahead.md"),
-            "## Threads that share readahead state",
+            Path.of("../docs/evidence.md"),
+            "### Threads that share readahead state",
             Baseline.UPDATE)
         .hasRow(label, Math.round(100 * recorded), Math.round(100 * byFaults), heldOut);
   }

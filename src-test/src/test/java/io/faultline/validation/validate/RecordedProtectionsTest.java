@@ -198,8 +198,8 @@ class RecordedProtectionsTest {
     }
     assertThat(Files.readString(TABLES.resolve(table))).isEqualTo(text);
     new MarkdownTable(
-            Path.of("../docs/evidence/zswap-and-zram.md"),
-            "## Protections from the shrinker",
+            Path.of("../docs/evidence.md"),
+            "### Protections from the shrinker",
             Boolean.getBoolean("faultline.test.update"))
         .hasRow(
             label,

@@ -20,17 +20,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each known error has a test and a page. {@code -Dfaultline.test.update=true} rewrites the pages'
- * tables.
+ * Each known error has a test, and the manual shows its cause. {@code -Dfaultline.test.update=true}
+ * rewrites that table.
  */
 @Tag("integration")
 class StoredErrorsTest {
+  private static final Path PAGE = Path.of("../docs/evidence.md");
   private static final Pattern OPENS_A_CHECK =
       Pattern.compile("\n +try \\(KnownErrors \\w+ = KnownErrors\\.of\\(\"([^\"]+)\"\\)");
   private static final String HEAD =
       """
-      | Cause (model-labelled) | Case | Metric | Recorded | Emulated |
-      |---|---|---|---:|---:|
+      | Subsystem | Cause (model-labelled) | Case | Metric | Recorded | Emulated |
+      |---|---|---|---|---:|---:|
       """;
 
   /** A test that opens a check fails unless it compares all of that check's rows. */
@@ -51,29 +52,22 @@ class StoredErrorsTest {
   }
 
   @Test
-  void thePagesShowTheLargestErrorOfEachCause() throws IOException {
-    List<KnownError> errors = KnownError.read(KnownError.TABLE);
-    List<String> pages = new ArrayList<>();
-    for (Path page : files("../docs/evidence", ".md")) {
-      String name = page.getFileName().toString().replace(".md", "");
-      Matcher shown =
-          Pattern.compile(Pattern.quote(HEAD) + "(\\|.*\n)*").matcher(Files.readString(page));
-      if (shown.find()) {
-        pages.add(name);
-        String table = HEAD + rows(errors.stream().filter(error -> error.page().equals(name)));
-        if (Baseline.UPDATE) {
-          Files.writeString(page, shown.replaceFirst(Matcher.quoteReplacement(table)));
-        } else {
-          assertThat(shown.group())
-              .as("%s; -Dfaultline.test.update=true rewrites it", page)
-              .isEqualTo(table);
-        }
-      }
+  void thePageShowsTheLargestErrorOfEachCause() throws IOException {
+    Matcher shown =
+        Pattern.compile(Pattern.quote(HEAD) + "(\\|.*\n)*").matcher(Files.readString(PAGE));
+    assertThat(shown.find()).as("%s has the table of known errors", PAGE).isTrue();
+    String table =
+        HEAD
+            + rows(
+                KnownError.read(KnownError.TABLE).stream()
+                    .sorted(Comparator.comparing(KnownError::page)));
+    if (Baseline.UPDATE) {
+      Files.writeString(PAGE, shown.replaceFirst(Matcher.quoteReplacement(table)));
+    } else {
+      assertThat(shown.group())
+          .as("%s; -Dfaultline.test.update=true rewrites it", PAGE)
+          .isEqualTo(table);
     }
-
-    assertThat(pages)
-        .as("the pages with a table of known errors")
-        .hasSameElementsAs(errors.stream().map(KnownError::page).toList());
   }
 
   private static String rows(Stream<KnownError> errors) {
@@ -81,14 +75,16 @@ class StoredErrorsTest {
     errors.forEach(
         error ->
             largest.merge(
-                error.cause(),
+                error.page() + error.cause(),
                 error,
                 BinaryOperator.maxBy(Comparator.comparingDouble(StoredErrorsTest::size))));
     return largest.values().stream()
         .map(
             error ->
-                "| %s | %s | %s | %s | %s |\n"
+                "| [%s](reference/%s.md) | %s | %s | %s | %s | %s |\n"
                     .formatted(
+                        error.page().replace('-', ' '),
+                        error.page(),
                         error.cause(),
                         error.caseName().replaceFirst("[^ ,]+( --\\S+)?", "`$0`"),
                         error.metric(),
