@@ -312,6 +312,25 @@ class TraceToolTest {
   }
 
   @Test
+  void aTraceIsPrivateFromItsStartAndLacksTheArguments() throws Exception {
+    String modes = "umask; stat -c %a t.*.part t.*.body tmp/*/pipe tmp/*/packed tmp/*/total";
+    Files.createDirectory(directory.resolve("tmp"));
+
+    Ended ended =
+        run(
+            "sh",
+            "-c",
+            "umask 002 && TMPDIR=$PWD/tmp exec \"$0\" --out t -- sh -c \"$1\" --password=mock",
+            TOOL.toString(),
+            modes);
+
+    assertThat(ended).isEqualTo(new Ended(0, "0002\n" + "600\n".repeat(5), ESTIMATED));
+    assertThat(run("stat", "-c", "%a", "t").out).isEqualTo("600\n");
+    assertThat(run("sh", "-c", "(zstd -dc t || gzip -dc t) | grep -ae ^program: -e =mock").out)
+        .isEqualTo("program: sh\n");
+  }
+
+  @Test
   void theLauncherNamesTheTraceAfterTheProgramAndForwardsAnInterrupt() throws Exception {
     String launcher = TOOL.resolve("../../../faultline").normalize().toString();
 

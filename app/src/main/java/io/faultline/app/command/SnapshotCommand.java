@@ -2,16 +2,14 @@ package io.faultline.app.command;
 
 import io.faultline.admin.snapshot.Snapshot;
 import io.faultline.config.ConfigError;
+import io.faultline.study.output.PrivateFile;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ShellWords;
-import io.faultline.study.output.UnwritableOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +45,8 @@ public final class SnapshotCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "FILE",
       required = true,
-      description = "The experiment file to write. It must not exist yet.")
+      description =
+          "The experiment file to write. It must not exist yet, and only you can read it.")
   private @Nullable Path out;
 
   @Option(
@@ -151,14 +150,10 @@ public final class SnapshotCommand implements Callable<Integer> {
   }
 
   private static void write(Path file, String text) {
-    boolean created = false;
-    try (Writer writer = Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW)) {
-      created = true;
-      writer.write(text);
+    try {
+      PrivateFile.create(file, text);
     } catch (IOException e) {
-      boolean left = created && !file.toFile().delete();
-      UnwritableOutput failure = ResultDirectory.unwritable(file, e);
-      throw left ? new UnwritableOutput(failure.getMessage() + "; it is incomplete", e) : failure;
+      throw ResultDirectory.unwritable(file, e);
     }
   }
 

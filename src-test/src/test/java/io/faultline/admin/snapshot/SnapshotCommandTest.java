@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +71,13 @@ class SnapshotCommandTest {
 
     assertThat(snapshot("--root AFTER").exitCode()).isZero();
     assertThat(out).content().contains("# No swap area was found.");
+  }
+
+  @Test
+  void onlyItsOwnerCanReadASnapshot() throws IOException {
+    assertThat(snapshot("--root AFTER").exitCode()).isZero();
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(out)))
+        .isEqualTo("rw-------");
   }
 
   @Test
