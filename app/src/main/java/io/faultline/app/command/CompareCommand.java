@@ -181,7 +181,7 @@ public final class CompareCommand implements Callable<Integer> {
         "Histograms are saved as distribution.svg, numbered if there are several.",
         LongTable.FILE + " has one row per run and metric.",
         ComparisonPage.FILE + " has the tables and a diagram of each side.",
-        "Earlier Faultline results in DIR are replaced. Other files are never overwritten."
+        "Different results in DIR are kept as NAME.~1~. Your own files are never overwritten."
       })
   private @Nullable String out;
 

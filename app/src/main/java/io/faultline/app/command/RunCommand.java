@@ -123,8 +123,8 @@ public final class RunCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = {
         "Write the results to DIR: summary.json, vmstat, swaps, experiment.conf,"
-            + " report.html and the data of its charts as CSV. Earlier results in DIR are"
-            + " replaced. Your own files are never overwritten."
+            + " report.html and the data of its charts as CSV. Different results in DIR are"
+            + " kept as NAME.~1~. Your own files are never overwritten."
       })
   private @Nullable String out;
 

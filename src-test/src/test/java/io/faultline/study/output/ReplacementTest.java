@@ -56,12 +56,29 @@ class ReplacementTest {
     Files.writeString(directory.resolve("zswap"), text(1));
 
     write(1);
-    write(2);
+    write(1);
 
     assertThat(directory.resolve("vmstat.~1~")).hasContent("mine");
     assertThat(directory.resolve("vmstat.~2~")).hasContent(text(7));
-    assertThat(directory.toFile().list()).hasSize(5);
-    assertThat(notes).singleElement().asString().contains("vmstat.~2~");
+    assertThat(directory.resolve("zswap.~2~")).hasContent(text(1));
+    assertThat(directory.toFile().list()).hasSize(6);
+    assertThat(notes).singleElement().asString().contains("*.~2~");
+  }
+
+  @Test
+  void eachDifferentResultGetsABackupOfItsOwnWithAllItsFiles() {
+    write(1);
+    ResultDirectory.at(directory.toString(), ResultFiles.RUN)
+        .write(Map.of("vmstat", text(2)), notes::add);
+    assertThat(directory.resolve("zswap")).doesNotExist();
+    assertThat(directory.resolve(Checksums.FILE)).content().doesNotContain("zswap");
+    write(3);
+
+    assertThat(directory.resolve("vmstat.~1~")).hasContent(text(1));
+    assertThat(directory.resolve("zswap.~1~")).hasContent(text(1));
+    assertThat(directory.resolve("vmstat.~2~")).hasContent(text(2));
+    assertThat(directory.resolve("vmstat")).hasContent(text(3));
+    assertThat(notes).hasSize(2);
   }
 
   @Test
@@ -79,7 +96,7 @@ class ReplacementTest {
 
     assertThat(second).hasContent(text(3));
     assertThat(abandoned).doesNotExist();
-    assertThat(notes).isEmpty();
+    assertThat(notes).singleElement().asString().endsWith("because the new ones differ");
     assertThat(directory.resolve(Checksums.FILE))
         .hasContent("%s  vmstat\n%1$s  zswap\n".formatted(Checksums.sha256(text(3))));
   }

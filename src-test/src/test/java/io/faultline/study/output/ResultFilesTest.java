@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,6 +141,44 @@ class ResultFilesTest {
 
     assertThat(type(command, out).exitCode()).isZero();
     assertThat(out).isDirectoryNotContaining("glob:**{~,incomplete}");
+  }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          compare X --seeds 2 --distribution slowest --out OUT | compare X --seeds 3 --out OUT
+          compare X --seeds 2 --out OUT | compare X --seeds 2 --patched vm.page-cluster=0 --out OUT
+          compare X --seeds 2 --patched vm.page-cluster=0 --out OUT | compare X --seeds 2 --out OUT
+          run X --set zswap.enabled=true --out OUT | run X --out OUT
+          run X --events OUT/log.txt | run X --set vm.page-cluster=0 --events OUT/log.txt
+          run X --perfetto OUT/a.gz | run X --set vm.page-cluster=0 --perfetto OUT/a.gz
+          curve X --x seed=1,2 --seeds 2 --out OUT | curve X --x seed=1,3 --seeds 2 --out OUT
+          """)
+  void anotherStudyKeepsTheWholeEarlierResult(String first, String second) throws IOException {
+    Path out = directory.resolve("out");
+    Path fresh = directory.resolve("fresh");
+    assertThat(type(first, out).exitCode()).isZero();
+    Map<String, byte[]> backups = new TreeMap<>();
+    for (String name : visible(out)) {
+      backups.put(name + ".~1~", Files.readAllBytes(out.resolve(name)));
+    }
+
+    Typed typed = type(second, out);
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.err()).containsOnlyOnce("kept the earlier results as " + out);
+    backups.forEach((name, bytes) -> assertThat(out.resolve(name)).hasBinaryContent(bytes));
+    type(second, fresh);
+    assertThat(visible(out))
+        .filteredOn(name -> !backups.containsKey(name))
+        .containsExactlyInAnyOrder(visible(fresh));
+  }
+
+  private static String[] visible(Path directory) {
+    return directory.toFile().list((parent, name) -> !name.startsWith("."));
   }
 
   @Test

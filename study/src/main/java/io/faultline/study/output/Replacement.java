@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -24,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * New result files for one directory. They are written under hidden names, and replace the old
  * files only when all of them are on the disk. An old file that has changed stops the replacement.
- * One that has no checksum is backed up, because it may have changed.
+ * The results of another study are backed up, and so is a file without a checksum, because it may
+ * have changed.
  */
 public final class Replacement implements AutoCloseable {
 
@@ -104,6 +104,7 @@ public final class Replacement implements AutoCloseable {
   private void replace(ResultFiles results, Consumer<String> tell) throws IOException {
     Map<Path, Set<String>> after = new LinkedHashMap<>();
     Map<Path, Set<String>> during = new LinkedHashMap<>();
+    List<Path> differing = new ArrayList<>();
     List<Path> unverified = new ArrayList<>();
     for (Path file : files) {
       String hash = Checksums.sha256(incomplete(file));
@@ -116,6 +117,9 @@ public final class Replacement implements AutoCloseable {
           throw new UnwritableOutput(
               "nothing was written, because the result" + origin.refusal(file));
         }
+        if (Files.size(file) > 0) {
+          differing.add(file);
+        }
         if (origin == ResultFiles.Origin.UNVERIFIED) {
           unverified.add(file);
         }
@@ -125,9 +129,29 @@ public final class Replacement implements AutoCloseable {
       moveAll();
       return;
     }
-    backUp(unverified, tell);
+    List<Path> obsolete = List.of();
+    List<Path> lost = new ArrayList<>();
+    for (Path file : differing) {
+      if (results.isOfAnotherStudy(file, incomplete(file))) {
+        lost.add(file);
+      }
+    }
+    if (lost.isEmpty()) {
+      backUp(unverified, "no checksum shows whether they were edited", tell);
+    } else {
+      Set<Path> earlier = new TreeSet<>(differing);
+      if (results.isWrittenAtOnce()) {
+        earlier.addAll(results.resultIn(directory));
+        obsolete = earlier.stream().filter(file -> !files.contains(file)).toList();
+      }
+      backUp(List.copyOf(earlier), "the new ones differ", tell);
+    }
     Checksums checksums = results.checksums(files.iterator().next());
     store(checksums, during);
+    for (Path file : obsolete) {
+      Files.delete(file);
+      after.put(file, Set.of());
+    }
     moveAll();
     if (!during.equals(after)) {
       store(checksums, after);
@@ -135,46 +159,18 @@ public final class Replacement implements AutoCloseable {
     removeAbandoned(checksums.path());
   }
 
-  /** Backups are named as by {@code cp --backup=numbered}. Those of one result share a number. */
-  private static void backUp(List<Path> old, Consumer<String> tell) throws IOException {
-    if (old.isEmpty()) {
-      return;
+  private static void backUp(List<Path> old, String reason, Consumer<String> tell)
+      throws IOException {
+    if (!old.isEmpty()) {
+      tell.accept(
+          Failures.oneLine(
+              "kept the earlier results as %s, because %s".formatted(Backup.of(old), reason)));
     }
-    int number = freeNumber(old);
-    for (Path file : old) {
-      try {
-        Files.createLink(backup(file, number), file);
-      } catch (IOException | UnsupportedOperationException noHardLinks) {
-        force(Files.copy(file, backup(file, number)));
-      }
-    }
-    Path named = old.size() == 1 ? old.get(0) : old.get(0).resolveSibling("*");
-    tell.accept(
-        Failures.oneLine(
-            "kept the earlier results as %s, because no checksum shows whether they were edited"
-                .formatted(backup(named, number))));
   }
 
-  /** The first name of a numbered backup that no file has. */
+  /** The name that the next backup of a file gets. */
   public static Path nextBackup(Path file) {
-    return backup(file, freeNumber(List.of(file)));
-  }
-
-  private static int freeNumber(List<Path> old) {
-    int number = 1;
-    while (hasBackup(old, number)) {
-      number++;
-    }
-    return number;
-  }
-
-  private static boolean hasBackup(List<Path> old, int number) {
-    return old.stream()
-        .anyMatch(file -> Files.exists(backup(file, number), LinkOption.NOFOLLOW_LINKS));
-  }
-
-  private static Path backup(Path file, int number) {
-    return file.resolveSibling(file.getFileName() + ".~" + number + "~");
+    return Backup.next(file);
   }
 
   private static void store(Checksums checksums, Map<Path, Set<String>> hashes) throws IOException {
@@ -182,7 +178,7 @@ public final class Replacement implements AutoCloseable {
     move(checksums.path());
   }
 
-  private static void force(Path file) throws IOException {
+  static void force(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       channel.force(true);
     }

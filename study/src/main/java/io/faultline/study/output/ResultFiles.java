@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -38,7 +40,7 @@ public enum ResultFiles {
   COMPARE(
       begins("compare\\.json", "\\{\\s+\"experiment\" : \"[^\n]*\",\\s+\"seeds\" : [0-9]"),
       beside("compare\\.txt", "compare.json"),
-      begins("runs\\.csv", "[^\n]*run\\.seed,run\\.interleaving,run\\.failure"),
+      runs(),
       chart("distribution(-[0-9]+)?\\.svg")),
   /** A comparison of base against patched. */
   TABLE(
@@ -47,7 +49,7 @@ public enum ResultFiles {
       // A headline can begin with any task's name, so only its checksum identifies such a table.
       new Kind(Pattern.compile("table\\.(txt|md|mail)"), file -> false, true),
       begins("table\\.csv", "workload,settings,metric,unit,base,patched,"),
-      begins("runs\\.csv", "workload,side,settings,run\\.seed,")),
+      runs()),
   CURVE(
       begins("curve\\.json", "\\{\\s+\"title\" : \"[^\n]*\",\\s+\"experiment\" : "),
       beside("curve\\.txt", "curve.json"),
@@ -121,6 +123,12 @@ public enum ResultFiles {
   private static final Pattern EXPERIMENT_HASH =
       Pattern.compile("\"experimentSha256\" : \"([0-9a-f]{64})\"");
 
+  /** Files for people, which show what the JSON and CSV files next to them hold. */
+  private static final Pattern VIEW = Pattern.compile(".*\\.(html|svg|txt|md|mail)");
+
+  /** The lines of JSON in which two executions of one study can differ. */
+  private static final Pattern INCIDENTAL = Pattern.compile("(?m)^ *\"(wallNanos|command)\" : .*");
+
   @SuppressWarnings("ImmutableEnumChecker") // neither the patterns nor what tells has any state
   private final List<Kind> kinds;
 
@@ -170,6 +178,13 @@ public enum ResultFiles {
   private static Kind begins(String name, String beginning) {
     Pattern pattern = Pattern.compile(beginning);
     return new Kind(Pattern.compile(name), file -> pattern.matcher(beginning(file)).lookingAt());
+  }
+
+  /** Either kind of comparison can follow the other. */
+  private static Kind runs() {
+    return begins(
+        "runs\\.csv",
+        "[^\n]*run\\.seed,run\\.interleaving,run\\.failure|workload,side,settings,run\\.seed,");
   }
 
   private static Kind chart(String name) {
@@ -241,9 +256,54 @@ public enum ResultFiles {
   }
 
   Checksums checksums(Path file) {
-    return EnumSet.of(EVENTS, PERFETTO, VALIDATE, STORY, CALIBRATE).contains(this)
-        ? Checksums.beside(file)
-        : Checksums.in(file.resolveSibling(""));
+    return isSingleFile() ? Checksums.beside(file) : Checksums.in(file.resolveSibling(""));
+  }
+
+  private boolean isSingleFile() {
+    return EnumSet.of(EVENTS, PERFETTO, VALIDATE, STORY, CALIBRATE).contains(this);
+  }
+
+  /**
+   * Whether an old file has results that a new one with other bytes lacks. Runs are reproducible,
+   * so this tells studies apart by whatever matters, be it a setting, a class or the build. A sweep
+   * decides by its plan instead, and a test draws its story anew each time.
+   */
+  boolean isOfAnotherStudy(Path old, Path replacement) throws IOException {
+    if (!isWrittenAtOnce()) {
+      return this != SWEEP && this != STORY;
+    }
+    if (name(old).endsWith(".json")) {
+      return !essentials(old).equals(essentials(replacement));
+    }
+    return !VIEW.matcher(name(old)).matches() || !hasData(old.resolveSibling(""));
+  }
+
+  private boolean hasData(Path directory) throws IOException {
+    return resultIn(directory).stream().anyMatch(file -> name(file).endsWith(".json"));
+  }
+
+  private static String essentials(Path json) throws IOException {
+    return INCIDENTAL.matcher(Files.readString(json, StandardCharsets.ISO_8859_1)).replaceAll("");
+  }
+
+  /** Whether a result is several files, all of which come in one replacement. */
+  boolean isWrittenAtOnce() {
+    return EnumSet.of(RUN, COMPARE, TABLE, CURVE, MAP, REPRODUCE).contains(this);
+  }
+
+  /** The files of a directory that an earlier execution of this command has written. */
+  List<Path> resultIn(Path directory) throws IOException {
+    Set<ResultFiles> forms =
+        this == COMPARE || this == TABLE ? EnumSet.of(COMPARE, TABLE) : EnumSet.of(this);
+    try (Stream<Path> all = Files.list(directory)) {
+      return all.filter(file -> file.toFile().length() > 0)
+          .filter(file -> forms.stream().anyMatch(form -> form.wrote(file)))
+          .toList();
+    }
+  }
+
+  private boolean wrote(Path file) {
+    return (names(file) || adds(file)) && origin(file).mayReplace();
   }
 
   /** Judges an existing file by its content. An unreadable file is foreign. */
