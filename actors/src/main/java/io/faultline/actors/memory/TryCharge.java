@@ -15,6 +15,31 @@ import org.jspecify.annotations.Nullable;
  * limit or the machine is short of frames. The kernel has one loop for each of the two, and they
  * retry in nearly the same way.
  *
+ * <p>The steps of {@code try_charge_memcg} are here:
+ *
+ * <ul>
+ *   <li>The stock: {@code MemoryHigh.consume} and {@code refill}. It counts only towards {@code
+ *       memory.high}, and {@code drain_all_stock} is only an extra retry in {@code mostRetries}.
+ *   <li>{@code page_counter_try_charge}: {@code Group.refuser} in {@code retry}. It asks for the
+ *       needed pages, without trying a batch first.
+ *   <li>Forcing under {@code PF_MEMALLOC}, and failing if the caller may not block: {@link
+ *       Charges}, for {@code ChargeWriteback} and {@code ChargeFolio}.
+ *   <li>{@code MEMCG_MAX} and reclaim: {@code noRoom} and {@code DirectReclaim.atLimit}.
+ *   <li>The retries: {@code reclaimed} and {@link ChargeRetries}. A dying task's charge succeeds
+ *       beyond the limit, whereas Linux fails it.
+ *   <li>{@code nomem}: {@code CommitCharge.fallBack} for a large folio, and {@code fail} for a
+ *       window or a swapoff.
+ *   <li>{@code mem_cgroup_oom}: {@code OutOfRetries.outOfMemory}.
+ *   <li>{@code done_restock} and the debt for {@code memory.high}: {@code done} and {@link
+ *       HandleOverHigh}.
+ * </ul>
+ *
+ * <p>The branches for cgroup v1, interrupts and reaped OOM victims are omitted, and {@code Wanted}
+ * stands for the GFP flags that matter. {@code OutOfRetries.decide} adds two things. It stalls a
+ * charge while others may still make room, because the emulated charge does not spin. It can also
+ * fail a readahead window or take its frames back, because a window is one charge that holds its
+ * frames until it has them all.
+ *
  * <p>Source: {@code try_charge_memcg} in mm/memcontrol.c and {@code __alloc_pages_slowpath} in
  * mm/page_alloc.c, 6.12.
  */

@@ -15,7 +15,11 @@ public record TimeBudget(String typed, long steps) {
 
   public static final String OPTION = "--budget";
 
-  /** What two cores of a slow host do. docs/reference/methods.md has the measurement. */
+  /**
+   * What two cores do on the slowest host that was timed, where one core took 2.2 s for the 1.2
+   * million steps of a laptop with zram at 1/16 of its size. Workloads with less reclaim run up to
+   * twice as fast.
+   */
   static final long STEPS_PER_SECOND = 1_100_000;
 
   private static final long SECOND = 1_000_000_000;

@@ -120,7 +120,10 @@ public enum KnownBug {
         };
   }
 
-  /** The cgroup limit from which plugged writes are taken to be safe. methods.md says why. */
+  /**
+   * The cgroup limit from which plugged writes are taken to be safe. The trials are in
+   * docs/findings/plugged-writes/README.md.
+   */
   public static long plugSafeMib(Kernel kernel) {
     return PLUG_TESTS_OLDEST.isIn(kernel) ? 64 : 4;
   }
