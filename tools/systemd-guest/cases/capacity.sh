@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A higher memory.max for a service, and a swap file on a machine that has no swap.
+# A higher memory.max for a service, and a swap file on a machine that has no swap. That comes without readahead.
 
 set_up() {
   sed -i '/ swap /d' /etc/fstab
@@ -22,5 +22,5 @@ observe() {
 }
 
 changes() {
-  printf '%s\n' 'api/memory.max 128M' 'MemoryMax 134217728' 'swapfile 232M'
+  printf '%s\n' 'api/memory.max 128M' 'MemoryMax 134217728' 'swapfile 232M' 'vm/page-cluster 0'
 }

@@ -31,6 +31,18 @@ set_flags() { echo "$1" | tee /sys/block/vd[ac]/queue/rotational >/dev/null; }
 
 swap_file() { fallocate -l 8M "$1" && chmod 600 "$1" && mkswap -q "$1"; }
 
+# The machine has room for these pages, but their cgroup does not.
+refuses_full_cgroup() {
+  systemd-run --quiet --unit full -p MemoryMax=80M sh -c \
+    'yes | head -c 90M >/dev/shm/pages; touch /run/filled; exec sleep 9999'
+  until [ -e /run/filled ]; do systemctl is-active --quiet full.service; sleep 1; done
+  if sh try.sh 2>refusal; then return 1; fi
+  grep 'too many pages for the memory of the cgroup /system.slice/full.service' refusal
+  rotation 'try is refused for a full cgroup' 1 2
+  rm /dev/shm/pages
+  systemctl stop full.service
+}
+
 first_boot() {
   sed -i '/ swap /d' /etc/fstab
   swapoff /dev/vdb
@@ -42,6 +54,7 @@ first_boot() {
   swap_file /swapfile
   swapon /swapfile /dev/vdc1
   rotation 'the start' 1 2
+  refuses_full_cgroup
   twice try
   rotation 'try, twice' 0 0
   twice undo

@@ -7,12 +7,13 @@ import io.faultline.admin.advise.Verdict.Sensitivity;
 import io.faultline.admin.diagnosis.Note;
 import io.faultline.config.Experiment;
 import io.faultline.study.grade.Rule;
+import io.faultline.study.output.Figures;
 import io.faultline.validation.record.Recorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Searches for a setting, decides whether to recommend it, and collects the evidence. */
@@ -106,9 +107,7 @@ final class Adviser {
     } else if (!best.isEmpty() && !best.equals(leader)) {
       notes.add(0, Note.detail(ZswapPreference.NOTE));
     }
-    notes.addAll(
-        KillRisk.ofAlternatives(
-            trials, best, Stream.of(second, other).flatMap(Optional::stream).toList()));
+    fasterButRisky(best).ifPresent(notes::add);
     Commands commands =
         best.isEmpty() ? null : Commands.of(best, trials.stated, advised, trials.host);
     StressReport stressed = stress.report();
@@ -139,6 +138,25 @@ final class Adviser {
         List.of(),
         scale,
         stressed);
+  }
+
+  /** Names a setting that would be recommended if it had no known kill. */
+  private Optional<Note> fasterButRisky(Map<Knob, String> best) throws InterruptedException {
+    Optional<Map<Knob, String>> risky = descent.fastestRisky(best);
+    Double change =
+        risky.isEmpty() ? null : selection.measured(best, risky.get(), CpuCostScale.AS_SET);
+    if (change == null || change >= -selection.error().median()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Note.detail(
+            "An alternative takes %s less time, but has a known kill: %s. %s"
+                .formatted(
+                    Figures.wholePercent(-change),
+                    VerdictText.settings(trials.changes(risky.get()), false),
+                    trials.guard().risks(trials.experiment(risky.get())).stream()
+                        .map(bug -> bug.warning(trials.stated.kernel()))
+                        .collect(Collectors.joining(" ")))));
   }
 
   /** Whether the few seeds of a scaled machine show a gain, but vary too much to confirm it. */
@@ -213,7 +231,7 @@ final class Adviser {
     }
     List<Map<Knob, String>> passed = new ArrayList<>();
     for (Map<Knob, String> setting : settings) {
-      if (stress.passes(setting)) {
+      if (!trials.isRisky(setting) && stress.passes(setting)) {
         passed.add(setting);
       }
     }

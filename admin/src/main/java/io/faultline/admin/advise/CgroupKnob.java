@@ -4,6 +4,7 @@ import io.faultline.admin.advise.Steps.Phase;
 import io.faultline.config.Experiment;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.Sizes;
+import io.faultline.study.output.ShellScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,7 @@ record CgroupKnob(File file, String group, List<String> candidates, Units units)
       steps.refuse(word(), size, units.whyNoUnit(group, host));
       return;
     }
+    requireRoom(steps, path, file.pages(spec(group, stated)), pages, advised, host);
     String outermost = container.map(EngineContainer::path).orElse(path);
     for (int end = outermost.indexOf('/', 1);
         file == File.LOW && end > 0;
@@ -114,6 +116,19 @@ record CgroupKnob(File file, String group, List<String> candidates, Units units)
       protect(outermost.substring(0, end), steps, stated, advised, host);
     }
     new CgroupChange(path, file, pages, advised, host).addTo(steps);
+  }
+
+  /** Guards the step that lowers a limit, which is the undo step if the advice raises it. */
+  private void requireRoom(
+      Steps steps, String path, long before, long after, Experiment advised, Host host) {
+    if (file != File.LOW && before != after) {
+      steps.add(
+          after < before ? Phase.CHECK : Phase.UNDO_CHECK,
+          "need_room 'Stop or restart its programs, then repeat this step.' 0 %s %s"
+              .formatted(
+                  ShellScript.command(path, file.word),
+                  host.kib(Math.min(before, after), advised)));
+    }
   }
 
   /** An ancestor gets the memory.low of the outermost emulated cgroup that is, or lies in, it. */
@@ -130,11 +145,9 @@ record CgroupKnob(File file, String group, List<String> candidates, Units units)
       }
     }
     if (!host.objects().cgroups().containsValue(ancestor)) {
-      String kib =
-          host.hasSizesOf(advised)
-              ? String.valueOf(4 * pages)
-              : "\"$(share_of_memory " + host.share(pages, advised) + ")\"";
-      steps.add(Phase.CHECK, ShellScript.command("need_less_protection", ancestor) + " " + kib);
+      steps.add(
+          Phase.CHECK,
+          ShellScript.command("need_less_protection", ancestor) + " " + host.kib(pages, advised));
       steps.warn(
           "memory.low works only as far as every ancestor of the cgroup has it too, so the commands"
               + " also set it there. If an ancestor protects other cgroups on your machine, add"

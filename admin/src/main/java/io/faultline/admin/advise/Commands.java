@@ -9,6 +9,7 @@ import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Listing;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Document;
+import io.faultline.study.output.ShellScript;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,9 +35,9 @@ public record Commands(
 
   static Commands of(Map<Knob, String> turned, Experiment stated, Experiment advised, Host host) {
     Steps steps = new Steps();
-    KillRisk guard = new KillRisk(stated);
-    List<Note> risks = new ArrayList<>(guard.warnings(advised));
-    risks.addAll(guard.safeguards(turned));
+    KillRisk guard = new KillRisk(stated, host);
+    List<Note> risks = guard.notes(turned, advised);
+    guard.addChecks(steps, turned, advised);
     ZramChange.of(turned, stated, advised, host)
         .ifPresent(change -> change.addTo(steps, stated, advised));
     if (turned.containsKey(MachineKnob.COMPRESSION) || turned.containsKey(MachineKnob.SIZE)) {

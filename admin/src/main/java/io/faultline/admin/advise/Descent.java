@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -103,7 +104,7 @@ public final class Descent {
     Map<Knob, String> kept = setting;
     for (Knob knob : setting.keySet()) {
       Map<Knob, String> without = knob.removedFrom(kept);
-      if (gain(without, leader, SEEDS) <= WORTH) {
+      if (!trials.isRisky(without) && gain(without, leader, SEEDS) <= WORTH) {
         kept = without;
       }
     }
@@ -168,6 +169,15 @@ public final class Descent {
             .filter(setting -> !setting.isEmpty())
             .toList();
     return cheapestPassing(changes, stress).orElse(Map.of());
+  }
+
+  /** The fastest setting with a known kill that differs from another in one knob. */
+  Optional<Map<Knob, String>> fastestRisky(Map<Knob, String> setting) throws InterruptedException {
+    List<Map<Knob, String>> risky =
+        knobs.stream()
+            .flatMap(knob -> around(setting, knob, trials::isRisky).stream().skip(1))
+            .toList();
+    return trials.sorted(risky).stream().findFirst();
   }
 
   /** A setting with every compressor at every size, the fastest first. */
@@ -276,6 +286,11 @@ public final class Descent {
 
   /** A setting, and those that differ from it in one knob. */
   private List<Map<Knob, String>> around(Map<Knob, String> now, Knob knob) {
+    return around(now, knob, trials::isPossible);
+  }
+
+  private List<Map<Knob, String>> around(
+      Map<Knob, String> now, Knob knob, Predicate<Map<Knob, String>> wanted) {
     List<Map<Knob, String>> all = new ArrayList<>(List.of(now));
     for (String value : trials.values(knob, now)) {
       Map<Knob, String> other = Knob.copy(now);
@@ -287,7 +302,7 @@ public final class Descent {
           knob.in(knob == MachineKnob.SIZE ? trials.experiment(other) : trials.stated))) {
         other.put(knob, value);
       }
-      if (!all.contains(other) && trials.isPossible(other)) {
+      if (!all.contains(other) && wanted.test(other)) {
         all.add(other);
       }
     }

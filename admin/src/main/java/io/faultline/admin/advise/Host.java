@@ -157,6 +157,13 @@ record Host(
     return Share.number((double) pages / totalPages(experiment));
   }
 
+  /** A size in an experiment as a word of the shell that gives the machine's KiB. */
+  String kib(long pages, Experiment experiment) {
+    return hasSizesOf(experiment)
+        ? String.valueOf(4 * pages)
+        : "\"$(share_of_memory " + share(pages, experiment) + ")\"";
+  }
+
   /** Whether over a tenth of MemTotal is not emulated, for example because hugetlbfs holds it. */
   boolean reservesMuchOf(Experiment experiment) {
     return experiment.machine().memoryPages() < 0.9 * totalPages(experiment);

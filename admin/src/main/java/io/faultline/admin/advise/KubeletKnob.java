@@ -76,6 +76,11 @@ enum KubeletKnob implements Knob {
     if (this == EVICTION) {
       String threshold =
           host.hasSizesOf(advised) ? 4 * thresholdPages(advised) + "Ki" : in(advised);
+      long before = thresholdPages(stated);
+      long after = thresholdPages(advised);
+      steps.requireMemory(
+          after > before ? Phase.CHECK : Phase.UNDO_CHECK,
+          host.kib(Math.max(before, after), advised));
       lines.addAll(List.of("evictionHard:", "  memory.available: \"" + threshold + "\""));
       steps.warn(
           "Setting one signal of evictionHard may turn off the defaults of the others. If your"

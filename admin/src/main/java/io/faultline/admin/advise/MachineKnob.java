@@ -212,7 +212,14 @@ enum MachineKnob implements Knob {
       return;
     }
     String value = this == SCALE_FACTOR ? host.relativeToTotal(in(advised), advised) : in(advised);
-    Tunable.addTo(steps, List.of(Tunable.of(file, value)));
+    if (this == MIN_FREE) {
+      long added = Long.parseLong(value) - Long.parseLong(in(stated));
+      steps.requireMemory(Steps.Phase.TRY_CHECK, String.valueOf(Math.max(0, added)));
+    }
+    Tunable tunable = Tunable.of(file, value);
+    // A kernel that was only assumed may lack MGLRU, and still needs its first swap area.
+    boolean optional = this == LRU && stated.swapAreas().isEmpty();
+    Tunable.addTo(steps, List.of(optional ? tunable.ifPresent() : tunable));
   }
 
   /** A size means nothing without its kind of compressed swap. */

@@ -104,6 +104,7 @@ record Selection(Trials trials, Descent descent, ModelError error, StressCheck s
     if (!setting.isEmpty()) {
       reduced.add(Map.of());
     }
+    reduced.removeIf(trials::isRisky); // that part is what avoids a known kill
     for (Map<Knob, String> without : reduced) {
       Optional<Objection> objection = objection(without, setting);
       if (objection.isPresent() && !needsItsSize(setting, without)) {

@@ -1,6 +1,7 @@
 package io.faultline.admin.advise;
 
 import io.faultline.admin.diagnosis.Note;
+import io.faultline.study.output.ShellScript;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -99,6 +100,11 @@ final class Steps {
     add(Phase.UNDO_FILES, "release_others");
     add(Phase.UNDO_RELOAD, Unit.RELOAD);
     add(Phase.UNDO_SWAP_ON, "turn_on_others");
+  }
+
+  /** Guards a step that keeps so many KiB from programs. The amount is a word of the shell. */
+  void requireMemory(Phase phase, String kib) {
+    add(phase, "need_room 'Free some memory, then repeat this step.' " + kib);
   }
 
   /** Whether a step adds a swap area. */

@@ -158,6 +158,7 @@ final class Trials {
     Experiment changed = experiment(turned);
     return guard().completed(turned).keySet().stream()
         .sorted(Knob.ORDER)
+        .sorted(Comparator.comparing(knob -> !turned.containsKey(knob))) // safeguards come last
         .map(knob -> new Change(knob.word(), knob.in(stated), knob.in(changed)))
         .toList();
   }
@@ -209,11 +210,20 @@ final class Trials {
   }
 
   KillRisk guard() {
-    return new KillRisk(stated);
+    return new KillRisk(stated, host);
   }
 
-  /** Whether the kernel has all that, and can use it safely. */
+  /** Whether the kernel has all that, and can use it without a known kill. */
   boolean isPossible(Map<Knob, String> turned) {
+    return exists(turned) && guard().allows(experiment(turned));
+  }
+
+  /** Whether the kernel has all that, but a known bug could then kill a cgroup. */
+  boolean isRisky(Map<Knob, String> turned) {
+    return exists(turned) && !guard().allows(experiment(turned));
+  }
+
+  private boolean exists(Map<Knob, String> turned) {
     try {
       Experiment experiment = experiment(turned);
       return !guard().forbids(turned)
@@ -379,7 +389,7 @@ final class Trials {
     if (setting.isEmpty()) {
       current = run;
     }
-    if (cost < leastCost && goal.kind() != Goal.Kind.SMALL) {
+    if (cost < leastCost && goal.kind() != Goal.Kind.SMALL && !isRisky(setting)) {
       leastCost = cost;
       follower.lead(
           () -> changes(setting),

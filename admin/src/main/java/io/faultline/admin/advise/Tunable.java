@@ -2,6 +2,7 @@ package io.faultline.admin.advise;
 
 import io.faultline.admin.advise.Steps.Phase;
 import io.faultline.config.host.LinuxSetting;
+import io.faultline.study.output.ShellScript;
 import java.util.List;
 
 /**

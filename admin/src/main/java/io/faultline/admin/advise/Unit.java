@@ -1,6 +1,7 @@
 package io.faultline.admin.advise;
 
 import io.faultline.admin.advise.Steps.Phase;
+import io.faultline.study.output.ShellScript;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import io.faultline.admin.advise.Steps.Phase;
 import io.faultline.config.Experiment;
 import io.faultline.config.Sizes;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.study.output.ShellScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

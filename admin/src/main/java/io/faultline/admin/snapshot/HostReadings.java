@@ -18,8 +18,6 @@ final class HostReadings {
   /** A cgroup without a limit is listed from this pressure on. Chosen, not measured. */
   private static final double LEAST_PRESSURE = 0.01;
 
-  private static final int MOST_CGROUPS = 16;
-
   private final Observation observation;
   private final SystemFiles files;
   private final long pageBytes;
@@ -42,7 +40,7 @@ final class HostReadings {
                         || Stream.of(Gauge.LIMIT, Gauge.HIGH, Gauge.SWAP_LIMIT)
                             .anyMatch(each.values()::containsKey))
             .sorted(Comparator.comparingDouble(each -> -pressure(each) - fullness(each)))
-            .limit(MOST_CGROUPS);
+            .limit(Snapshot.MOST_CGROUPS);
     return Stream.concat(Stream.of(machine()), cgroups).toList();
   }
 

@@ -27,6 +27,9 @@ public record Snapshot(String text, List<String> processes, List<String> notes, 
   /** How long it is observed at most, if the usual time does not decide. */
   public static final int LONGEST_SECONDS = 20;
 
+  /** The readings list every cgroup that has processes and a limit, up to so many. */
+  public static final int MOST_CGROUPS = 16;
+
   /**
    * Observes the running machine, and only reads.
    *

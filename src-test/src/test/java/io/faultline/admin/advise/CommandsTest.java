@@ -229,12 +229,12 @@ class CommandsTest {
 
   @Tag("integration")
   @Test
-  void aNearlyEmptyZramIsSwappedOffAfterAWarningAndComesBack() throws Exception {
+  void aNearlyEmptyZramIsSwappedOffAfterACheckAndComesBack() throws Exception {
     machine.withZram(0, 100);
     Commands commands =
         commands(machine.trials(), Map.of(MachineKnob.COMPRESSION, "zswap with lz4"));
     assertThat(commands.steps().text())
-        .containsSubsequence("# Warning: swapoff", "swapoff \"$area\"");
+        .containsSubsequence("# Pages must fit", "turn_off \"$area\"", "swapoff \"$1\"");
     machine.run(commands.tryNow());
     assertThat(machine.read("proc/swaps")).doesNotContain("zram");
     machine.run(commands.undo());

@@ -122,7 +122,7 @@ record FakeMachine(Path root) {
     return machine.with("calls", "");
   }
 
-  private void program(String name, String script) throws IOException {
+  void program(String name, String script) throws IOException {
     with("bin/" + name, "#!/bin/sh\n" + script);
     assertThat(root.resolve("bin/" + name).toFile().setExecutable(true)).isTrue();
   }
@@ -213,7 +213,7 @@ record FakeMachine(Path root) {
     // The rest are patterns of awk and sed, names of cgroups, and the ends of quoted paths.
     assertThat(script)
         .doesNotContainPattern(
-            "[\\s\"'<>=]/(?!dev/(zram|null)|zram\\[|g'|systemd/|[^/ ]*\\.slice)\\w");
+            "[\\s\"'<>=]/(?!dev/(zram|null|sda2)|zram\\[|g'|systemd/|[^/ ]*\\.slice)\\w");
     return script;
   }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.admin.diagnosis.Note;
+import io.faultline.admin.snapshot.KernelFeatures;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Release;
 import io.faultline.invariants.CheckedRun;
@@ -17,12 +18,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Advice avoids each kill of docs/findings.md, or names it and what avoids it. */
+/** Advice avoids each kill of docs/findings.md, unless a snapshot has no cgroup at risk. */
 class KillRiskTest {
 
   private static final Map<Knob, String> ZSWAP = Map.of(MachineKnob.COMPRESSION, "zswap with lz4");
@@ -71,28 +73,155 @@ class KillRiskTest {
 
   @ParameterizedTest
   @CsvSource({
-    "7.3, '', zswap, dca4437a5861, memory.zswap.max",
-    "7.4, '', zswap, 1f2b4b28aafe, memory.zswap.max",
-    "7.3, zswap.enabled=true, pool, dca4437a5861, memory.zswap.max",
-    "7.3, zswap.shrinker-enabled=true, pool, 1f2b4b28aafe, memory.zswap.max",
-    "6.12, '', classic, 90a6f2a8f442, MGLRU",
-    "6.1, vm.page-cluster=0, readahead, below 4 MiB, vm.page-cluster=0",
-    "6.15.3, '', readahead, below 4 MiB, vm.page-cluster=0",
-    "6.15.4, '', readahead, below 64 MiB, vm.page-cluster=0",
-    "7.3, '', readahead, e70c301faece, vm.page-cluster=0",
-    "7.3, zswap.enabled=true, none, e70c301faece, vm.page-cluster=0",
-    "6.12, zswap.enabled=true, folios, 5ed890ce5147, large folios off",
-    "6.10, machine.hugepages.64kB=always, zswap, 5ed890ce5147, large folios off",
-    "6.8, machine.hugepages.2048kB=always, zswap, 5ed890ce5147, large folios off",
-    "6.12, machine.hugepages.2048kB=always, zswap, 5ed890ce5147, large folios off",
-    "6.12, '', zswap, for Linux 6.12, Ask again"
+    "7.3, '', zswap, dca4437a5861",
+    "7.4, '', zswap, 1f2b4b28aafe",
+    "7.3, zswap.enabled=true, pool, dca4437a5861",
+    "7.3, 'zswap={ enabled = true, shrinker-enabled = true }', pool, 1f2b4b28aafe",
+    "6.12, '', classic, 90a6f2a8f442",
+    "6.1, vm.page-cluster=0, readahead, below 4 MiB",
+    "6.15.3, '', readahead, below 4 MiB",
+    "6.15.4, '', readahead, below 64 MiB",
+    "7.3, '', readahead, e70c301faece",
+    "6.12, zswap.enabled=true, folios, 5ed890ce5147",
+    "6.10, machine.hugepages.64kB=always, zswap, 5ed890ce5147",
+    "6.8, machine.hugepages.2048kB=always, zswap, 5ed890ce5147",
+    "6.12, machine.hugepages.2048kB=always, zswap, 5ed890ce5147"
   })
-  void aNewRiskIsNamedInTheShortAnswerAndInEveryScript(
-      String kernel, String setting, String change, String bug, String remedy) {
-    Commands commands = commands(host(kernel, setting), requireNonNull(CHANGES.get(change)));
+  void aChangeWithAKnownKillIsNotTried(String kernel, String setting, String change, String bug) {
+    Trials host = host(kernel, setting);
+    Map<Knob, String> turned = requireNonNull(CHANGES.get(change));
 
-    assertThat(alwaysShown(commands)).anyMatch(text -> text.contains(bug) && text.contains(remedy));
-    assertThat(commands.scripts().values()).hasSize(3).allMatch(script -> script.contains(bug));
+    assertThat(host.isPossible(turned)).isFalse();
+    assertThat(host.guard().risks(host.experiment(turned)))
+        .anyMatch(risk -> risk.warning(host.stated.kernel()).contains(bug));
+  }
+
+  /** A snapshot of a host with MGLRU and swap on a drive, whose readings list these cgroups. */
+  private static Trials snapshot(String kernel, String cgroups, String... settings) {
+    ExperimentReader reader =
+        ExperimentReader.text(
+            "snapshot",
+            """
+            kernel = "%s"
+            machine { memory = 1GiB, lru = mglru }
+            devices.d.model = cloud-disk
+            swap.d { device = d, size = 1GiB }
+            processes.p { vmas.v.pages = 1, tasks.t { vma = v, pattern = sequential } }
+            observed.readings = [{ cgroup = "", total = 1073741824 }, %s]
+            """
+                .formatted(kernel, cgroups));
+    for (String setting : settings) {
+      reader = reader.set(setting);
+    }
+    return new Trials(reader, new Runner(), Goal.FASTEST, Host.of(reader));
+  }
+
+  private static String limited(long mib) {
+    return "{ cgroup = \"/a.service\", limit = %s },".formatted(mib << 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"zswap, 512, 1024, 1024", "classic, 512, 1024, 1024", "readahead, 63, 64, 64"})
+  void aSnapshotWithoutACgroupAtRiskAllowsTheChangeAndTheScriptsCheckAgain(
+      String change, long exposed, long safe, long checked) {
+    Map<Knob, String> turned = requireNonNull(CHANGES.get(change));
+
+    assertThat(snapshot("7.3", limited(exposed)).isPossible(turned)).isFalse();
+    for (Trials host : List.of(snapshot("7.3", limited(safe)), snapshot("7.3", ""))) {
+      assertThat(host.isPossible(turned)).isTrue();
+      Commands commands = commands(host, turned);
+      assertThat(alwaysShown(commands)).isEmpty();
+      assertThat(List.of(commands.tryNow().get(0), commands.persist().get(0)))
+          .allMatch(script -> script.contains("\nneed_no_small_cgroup " + checked + "\n"));
+    }
+  }
+
+  @Test
+  void aSnapshotThatMayMissACgroupAllowsNothing() {
+    Map<Knob, String> readahead = requireNonNull(CHANGES.get("readahead"));
+
+    assertThat(
+            List.of(
+                snapshot("7.3", limited(512).repeat(16)),
+                snapshot("7.3", "", "observed.readings=null"),
+                snapshot("7.3", "", "groups.c={}", "observed.cgroups.c=\"/\""),
+                snapshot("7.3", "", "groups.c.memory-max=8MiB")))
+        .noneMatch(host -> host.isPossible(readahead));
+  }
+
+  @Test
+  void swapThatMovesToADriveComesWithoutReadahead() {
+    Trials host = host("7.3", "zswap.enabled=true");
+    Map<Knob, String> none = requireNonNull(CHANGES.get("none"));
+
+    assertThat(host.isPossible(none)).isTrue();
+    assertThat(host.experiment(none).machine().pageCluster()).isZero();
+  }
+
+  @Test
+  void aFirstSwapAreaComesWithWhatAvoidsTheKills() {
+    String[] swapless = {"swap.d.enabled=false", "push-out=false", "machine.lru=classic"};
+    Map<Knob, String> file = Map.of(new SwapSize(), "25%");
+    Map<Knob, String> zram = requireNonNull(CHANGES.get("zram"));
+    Trials exposed = snapshot("7.3", limited(16), swapless);
+
+    assertThat(exposed.guard().completed(file))
+        .containsEntry(MachineKnob.PAGE_CLUSTER, "0")
+        .containsEntry(MachineKnob.LRU, "mglru");
+    assertThat(exposed.guard().completed(zram))
+        .containsOnlyKeys(MachineKnob.COMPRESSION, MachineKnob.LRU);
+    assertThat(List.of(file, zram))
+        .allMatch(each -> exposed.guard().risks(exposed.experiment(each)).isEmpty());
+    assertThat(snapshot("7.3", "", swapless).guard().completed(file)).isEqualTo(file);
+  }
+
+  @Test
+  void aKernelWithoutMglruGetsItsFirstSwapWithAWarningThatEveryAnswerShows() {
+    Trials host =
+        snapshot(
+            "7.3",
+            limited(512),
+            "swap.d.enabled=false",
+            "push-out=false",
+            "machine.lru=classic",
+            "observed.kernel-lacks=" + KernelFeatures.MGLRU);
+    Map<Knob, String> file = Map.of(new SwapSize(), "25%");
+
+    assertThat(host.isPossible(file)).isTrue();
+    assertThat(alwaysShown(commands(host, file))).anyMatch(text -> text.contains("90a6f2a8f442"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6.12, zswap, 6 16", "6.16, zswap, 6 18", "7.2, zswap, 7 3", "6.8, classic, 6 12"})
+  void theScriptsRefuseANewerKernelOnWhichTheChangeKills(
+      String kernel, String change, String release) {
+    Commands commands = commands(host(kernel, ""), requireNonNull(CHANGES.get(change)));
+
+    assertThat(List.of(commands.tryNow().get(0), commands.persist().get(0)))
+        .allMatch(script -> script.contains("\nneed_linux_before " + release + "\n"));
+  }
+
+  @Test
+  @Tag("integration")
+  void aFasterSettingWithAKnownKillIsOnlyAnAlternative() throws InterruptedException {
+    ExperimentReader reader =
+        ExperimentReader.text(
+            "scan",
+            """
+            machine.memory = 64MiB
+            vm.page-cluster = 0
+            devices.d.model = cloud-disk
+            swap.d { device = d, size = 16MiB }
+            processes.p { vmas.v.pages = 512, tasks.t { vma = v, pattern = sequential } }
+            """);
+    Trials trials = new Trials(reader, new Runner(), Goal.FASTEST, Host.UNKNOWN);
+    Verdict verdict =
+        new Adviser(trials, List.of(MachineKnob.PAGE_CLUSTER), ModelError.MEASURED, 2).verdict();
+
+    assertThat(verdict.set()).isEmpty();
+    assertThat(Note.texts(verdict.notes()))
+        .anyMatch(
+            text -> text.matches("An alternative takes .* vm.page-cluster=5. .*OOM-killed.*"));
   }
 
   @ParameterizedTest
@@ -107,12 +236,13 @@ class KillRiskTest {
     "6.13, zswap.enabled=true, folios"
   })
   void aChangeThatAddsNoRiskRaisesNoAlarm(String kernel, String setting, String change) {
+    assertThat(host(kernel, setting).isPossible(requireNonNull(CHANGES.get(change)))).isTrue();
     assertThat(alwaysShown(commands(host(kernel, setting), requireNonNull(CHANGES.get(change)))))
         .isEmpty();
   }
 
   @ParameterizedTest
-  @CsvSource({"6.18, '', zswap", "7.2, zswap.enabled=true, pool", "7.3, '', zswap"})
+  @CsvSource({"6.18, '', zswap", "7.2, zswap.enabled=true, pool"})
   void zswapComesWithItsShrinkerAndWithoutReadahead(String kernel, String setting, String change) {
     Commands commands = commands(host(kernel, setting), requireNonNull(CHANGES.get(change)));
 
@@ -121,26 +251,6 @@ class KillRiskTest {
     assertThat(commands.persist().get(0)).contains("shrinker_enabled - - - - Y");
     assertThat(commands.undo().get(0)).contains("restore_value zswap-shrinker_enabled");
     assertThat(commands.introduction()).contains("dca4437a5861", "84798514db50");
-  }
-
-  @Test
-  void aRunnerUpNamesOnlyItsOwnRisks() {
-    Trials host = host("7.3", "");
-
-    assertThat(
-            KillRisk.ofAlternatives(host, requireNonNull(CHANGES.get("zram")), List.of(ZSWAP))
-                .toString())
-        .contains("dca4437a5861", "memory.zswap.max");
-    assertThat(KillRisk.ofAlternatives(host, ZSWAP, List.of(ZSWAP))).isEmpty();
-  }
-
-  @Test
-  void aFirstSwapAreaNamesTheRisksOfThePresentSettings() {
-    Trials host = host("7.3", "zswap.enabled=true");
-    Trials swapless = host("7.3", "swap.a.enabled=false");
-
-    assertThat(swapless.guard().warnings(host.stated).toString())
-        .contains("dca4437a5861", "84798514db50", "e70c301faece");
   }
 
   @ParameterizedTest
@@ -159,7 +269,7 @@ class KillRiskTest {
   }
 
   private static KillRisk guard(String... settings) {
-    return new KillRisk(CheckedRun.read(KnownBugTest.WASTEFUL, settings));
+    return new KillRisk(CheckedRun.read(KnownBugTest.WASTEFUL, settings), Host.UNKNOWN);
   }
 
   @ParameterizedTest

@@ -57,14 +57,13 @@ class LongerRunTest {
 
   @Tag("integration")
   @Test
-  void theAnswerKeepsMglruAndSaysWhy() throws InterruptedException {
+  void theAnswerKeepsMglruWithoutRelyingOnALongerRun() throws InterruptedException {
+    Trials trials = trials(1, "");
     Verdict verdict =
-        new Adviser(trials(1, ""), List.of(MachineKnob.LRU), ModelError.MEASURED, 2).verdict();
+        new Adviser(trials, List.of(MachineKnob.LRU), ModelError.MEASURED, 2).verdict();
     assertThat(verdict.set()).isEmpty();
-    assertThat(verdict.stress().sentences(false))
-        .singleElement()
-        .asString()
-        .endsWith("kills p in a longer run.");
+    assertThat(trials.isRisky(CLASSIC)).isTrue();
+    assertThat(verdict.stress().sentences(false)).isEmpty();
   }
 
   @Tag("integration")

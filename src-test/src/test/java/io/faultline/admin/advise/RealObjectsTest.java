@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigUtil;
 import io.faultline.admin.advise.CgroupKnob.File;
 import io.faultline.admin.advise.workload.PastedMachine;
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.output.ShellScript;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

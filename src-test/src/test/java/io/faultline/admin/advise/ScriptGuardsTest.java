@@ -2,6 +2,7 @@ package io.faultline.admin.advise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.study.output.ShellScript;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,6 +7,8 @@ import io.faultline.config.CaptureExperiment;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.study.capture.Change;
+import io.faultline.study.output.ShellScript;
+import io.faultline.study.report.ReadaheadHazards;
 import io.faultline.study.runs.Runner;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CaptureWriter;
@@ -76,12 +78,30 @@ class SystemdGuestTest {
     return all;
   }
 
-  /** The advice for a capture of a swap file and a partition, and the guide's lines to keep it. */
+  /** The advice for a capture of a swap file and a partition, with and without room for them. */
   private Map<String, String> rotational() throws IOException {
+    Change now = clearingFlags(1 << 20);
+    Change atBoot = clearingFlags(8);
+    for (String line :
+        List.of(
+            "ACTION!=\"remove\", KERNEL==\"vda\", ATTR{queue/rotational}=\"0\"",
+            "Wants=dev-vda.device",
+            "After=dev-vda.device")) {
+      assertThat(Path.of("../docs/capture.md")).content().contains(line);
+      assertThat(atBoot.script()).contains(line);
+    }
+    return Map.of(
+        "try.sh", "#!/bin/sh\n" + now.script() + "\n",
+        "undo.sh", "#!/bin/sh\n" + now.undoScript() + "\n",
+        "persist.sh", "#!/bin/sh\n" + atBoot.script() + "\n");
+  }
+
+  private Change clearingFlags(long availableKib) throws IOException {
     CaptureWriter writer =
         new CaptureWriter()
             .fact("kernel", "6.12.57")
-            .fact("area.0", "number=0 rotational=1 disk=vda path=/swapfile")
+            .fact("before.meminfo.MemAvailable", availableKib)
+            .fact("area.0", "number=0 rotational=1 used=32 disk=vda path=/swapfile")
             .fact("area.1", "number=1 rotational=1 disk=vdc path=/dev/vdc1");
     for (long page = 1; page <= 64; page++) {
       long area = page % 2;
@@ -94,26 +114,13 @@ class SystemdGuestTest {
           .event(48, "anon_done: result=0x0");
     }
     Capture capture = writer.read(directory);
-    Change change =
-        Change.candidates(capture, new CaptureExperiment(capture).asCaptured().read()).stream()
-            .filter(each -> each.keys().get(0).contains("rotational"))
-            .findFirst()
-            .orElseThrow();
-    String rule = "ACTION!=\"remove\", KERNEL==\"vda\", ATTR{queue/rotational}=\"0\"";
-    String file = "/etc/systemd/system/swapfile.swap.d/udev.conf";
-    String order = "[Unit]\nRequires=dev-vda.device\nAfter=dev-vda.device";
-    assertThat(Path.of("../docs/capture.md")).content().contains(rule, file, order);
-    String persist =
-        """
-        printf '%%s\\n' '%s' '%s' >/etc/udev/rules.d/90-swap.rules
-        mkdir -p %s
-        echo '%s' >%s
-        """
-            .formatted(rule, rule.replace("vda", "vdc"), Path.of(file).getParent(), order, file);
-    return Map.of(
-        "try.sh", "#!/bin/sh\n" + String.join("\n", change.commands()) + "\n",
-        "undo.sh", "#!/bin/sh\n" + String.join("\n", change.undo()) + "\n",
-        "persist.sh", "#!/bin/sh\n" + persist);
+    Experiment captured = new CaptureExperiment(capture).asCaptured().read();
+    // With a larger window, so that the guest also runs the check for small cgroups.
+    return Change.candidates(capture, captured).stream()
+        .filter(each -> each.keys().get(0).contains("rotational") && each.pageCluster() == 5)
+        .map(new ReadaheadHazards(capture.facts(), captured)::guarded)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static final List<Case> CASES =
@@ -278,14 +285,14 @@ class SystemdGuestTest {
   }
 
   @Test
-  void theCasesCoverEveryKindOfChangeExceptThoseOfKubernetes() {
+  void theCasesCoverEveryKindOfChangeExceptThoseOfKubernetes() throws IOException {
     List<Knob> knobs = CASES.stream().flatMap(each -> each.turned.keySet().stream()).toList();
     assertThat(knobs).contains(MachineKnob.values());
     assertThat(Knob.class.getPermittedSubclasses())
         .filteredOn(kind -> knobs.stream().noneMatch(kind::isInstance))
         .containsOnly(KubeletKnob.class, PodKnob.class);
     String code =
-        CASES.stream().map(each -> code(each.commands().scripts())).collect(Collectors.joining());
+        scriptsByCase().values().stream().map(SystemdGuestTest::code).collect(Collectors.joining());
     assertThat(ShellScript.FUNCTIONS.keySet())
         .allMatch(name -> code.contains("\n" + name + "() {"));
   }

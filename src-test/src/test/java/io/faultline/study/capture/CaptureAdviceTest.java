@@ -84,17 +84,9 @@ class CaptureAdviceTest {
         clearingFlag("type=file path=/my\\040swap;x disk=vda priority=7 discard=pages used=512");
 
     assertThat(change.commands())
-        .containsExactly(
-            "swapoff '/my swap;x' && echo 0 > /sys/block/vda/queue/rotational",
-            "swapon -p 7 --discard=pages '/my swap;x'");
-    assertThat(change.undo())
-        .containsExactly(
-            "swapoff '/my swap;x' && echo 1 > /sys/block/vda/queue/rotational",
-            change.commands().get(1));
-    assertThat(change.cautions())
-        .singleElement()
-        .asString()
-        .contains("swapoff reads 2 MiB", "OOM-killed");
+        .endsWith("set_rotational 0 vda '/my swap;x' -p 7 --discard=pages");
+    assertThat(change.undo()).endsWith("set_rotational 1 vda '/my swap;x' -p 7 --discard=pages");
+    assertThat(change.cautions()).singleElement().asString().contains("swapoff reads 2 MiB");
   }
 
   @ParameterizedTest
@@ -106,29 +98,16 @@ class CaptureAdviceTest {
     "type=partition device=../x disk=$(x) path=-a, DRIVE, SWAP_AREA"
   })
   void namesThatACaptureLacksAreDerivedOrLeftToTheUser(String area, String disk, String path) {
-    assertThat(clearingFlag(area).commands())
-        .containsExactly(
-            "swapoff " + path + " && echo 0 > /sys/block/" + disk + "/queue/rotational",
-            "swapon " + path);
+    assertThat(clearingFlag(area).commands()).endsWith("set_rotational 0 " + disk + " " + path);
   }
 
-  /** The case "rotational" of tools/systemd-guest runs such commands. */
+  /** The case "rotational" of tools/systemd-guest checks the count on a real kernel. */
   @ParameterizedTest
   @ValueSource(strings = {"6.1.0-58-amd64", "6.12.57", "6.18.3", "odd"})
-  void swapoffSeesTheFlagThatSwaponSawWhereItWouldMiscount(String kernel) {
+  void aKernelThatCanMiscountNeedsANewCaptureAfterAReboot(String kernel) {
     writer.fact("kernel", kernel);
     Change change = clearingFlag("path=/dev/vda2 disk=vda");
-    String flag = " > /sys/block/vda/queue/rotational";
-    String restore = "if [ -e /run/faultline-vda ]; then echo 0; else echo 1; fi" + flag;
 
-    assertThat(change.commands())
-        .containsExactly(
-            restore + " && swapoff /dev/vda2 && echo 0" + flag + " && touch /run/faultline-vda",
-            "swapon /dev/vda2");
-    assertThat(change.undo())
-        .containsExactly(
-            restore + " && swapoff /dev/vda2 && echo 1" + flag + " && rm -f /run/faultline-vda",
-            "swapon /dev/vda2");
     assertThat(change.cautions()).anyMatch(each -> each.contains("capture again first"));
   }
 
@@ -158,10 +137,13 @@ class CaptureAdviceTest {
   }
 
   @Test
-  void aSwapoffThatCannotFitSaysSo() {
+  void aSwapoffThatCannotFitGivesWayToAReboot() {
     writer.fact("before.meminfo.MemAvailable", 1024);
-    assertThat(clearingFlag("used=512").cautions().get(0))
-        .contains("only 1 MiB is available", "Stop the workload first");
+    Change change = clearingFlag("used=512 disk=dm-1 path=/swapfile");
+
+    assertThat(change.cautions().get(0))
+        .contains("udev rule and a reboot", "only 1 MiB is available");
+    assertThat(change.script()).contains("'After=dev-dm\\x2d1.device'").doesNotContain("swapoff");
   }
 
   @ParameterizedTest
@@ -222,7 +204,14 @@ class CaptureAdviceTest {
   private static Prediction predicted(int disruption, Verdict ofFirst, Replay... after) {
     Change change =
         new Change(
-            List.of("change=" + disruption), "", 3, disruption, List.of(), List.of(), List.of());
+            List.of("change=" + disruption),
+            "",
+            3,
+            disruption,
+            List.of(),
+            List.of(),
+            false,
+            List.of());
     return Prediction.of(
         change,
         List.of(group(0, ofFirst, 100), group(1, Verdict.RANDOM, 900)),

@@ -103,7 +103,7 @@ class CaptureCommandsTest {
             "Best change",
             "Tentative: real kernels",
             "swapoff reads",
-            "To undo it",
+            "try.sh and undo.sh",
             "perl (2 threads)");
   }
 

@@ -1,5 +1,6 @@
 package io.faultline.study.capture;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.config.Experiment;
@@ -44,12 +45,17 @@ public record CaptureAdvice(
     }
   }
 
-  /** The recommended change. Its commands are lines for a root shell. */
+  /**
+   * The recommended change. Each of its commands is for a root shell, and may have several lines.
+   *
+   * @param needsReboot whether they only write files for the next boot
+   */
   public record Best(
       @JsonUnwrapped Prediction prediction,
       List<String> commands,
       List<String> undo,
-      List<String> cautions) {}
+      List<String> cautions,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean needsReboot) {}
 
   /** The answer to a capture on which no advice can rest; empty for any other. */
   public static Optional<CaptureAdvice> withheld(Capture capture, ReplayCheck check) {
@@ -90,7 +96,12 @@ public record CaptureAdvice(
     return new CaptureAdvice(
         Outcome.CHANGE,
         null,
-        new Best(chosen, change.commands(), change.undo(), change.cautions()),
+        new Best(
+            chosen,
+            change.needsScripts() ? List.of(change.script()) : change.commands(),
+            change.needsScripts() ? List.of(change.undoScript()) : change.undo(),
+            change.cautions(),
+            change.needsReboot()),
         tried,
         notes);
   }
@@ -124,12 +135,9 @@ public record CaptureAdvice(
   public static Optional<String> onDiscard(
       Capture capture, Experiment captured, List<NamedThreads> groups) {
     boolean applies = groups.stream().anyMatch(each -> each.verdict() == Verdict.SCATTERED);
-    List<HostArea> areas =
-        HostArea.of(capture, captured).filter(area -> applies && area.mayLackDiscard()).toList();
-    return areas.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "swapon --discard=pages can keep pages together on this kernel, but a capture cannot predict the gain. The necessary "
-                + HostArea.swapoffRisk(areas));
+    return applies && HostArea.of(capture, captured).anyMatch(HostArea::mayLackDiscard)
+        ? Optional.of(
+            "swapon --discard=pages can keep pages together on this kernel, but a capture cannot predict the gain. To try it, add discard=pages to the area's options in /etc/fstab, and reboot.")
+        : Optional.empty();
   }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The answer to a capture in words: who waits, why, and what to do. */
 public final class CaptureText {
@@ -160,39 +159,54 @@ public final class CaptureText {
             loss);
   }
 
-  /** The commands of the advice; empty if there are none. */
-  public Block commands() {
-    return best.map(
-            each ->
-                Section.of(
-                    Sentences.of("To try it until the next boot, run as root:"),
-                    new Listing(String.join("\n", each.commands()), true),
-                    Sentences.of("To undo it:"),
-                    new Listing(String.join("\n", each.undo()), true)))
-        .orElse(Section.of());
+  /**
+   * The commands of the advice; empty if there are none. Those with guards are long, so they are
+   * printed only with {@code all}.
+   */
+  public Block commands(boolean all) {
+    if (best.isEmpty()) {
+      return Section.of();
+    }
+    Change change = best.get().prediction().change();
+    if (change.needsScripts() && !all) {
+      return Sentences.of(
+          "To get the commands as %s and undo.sh, run 'faultline advise --out DIR' with this capture. --all prints them."
+              .formatted(fileOf(change)));
+    }
+    return Section.of(
+        Sentences.of(
+            change.needsReboot()
+                ? "To apply it, run as root, and reboot:"
+                : "To try it until the next boot, run as root:"),
+        new Listing(String.join("\n", best.get().commands()), true),
+        Sentences.of(change.needsReboot() ? "To undo it, run this and reboot:" : "To undo it:"),
+        new Listing(String.join("\n", best.get().undo()), true));
   }
 
   /** The same commands as scripts, by the names of their files. */
   public Map<String, String> scripts() {
     Map<String, String> scripts = new LinkedHashMap<>();
-    best.ifPresent(
-        each -> {
-          scripts.put("try.sh", script(each.cautions(), each.commands()));
-          scripts.put("undo.sh", script(each.cautions(), each.undo()));
-        });
+    best.map(each -> each.prediction().change())
+        .ifPresent(
+            change -> {
+              scripts.put(fileOf(change), script(change, change.script()));
+              scripts.put("undo.sh", script(change, change.undoScript()));
+            });
     return scripts;
   }
 
-  /** It continues after a failure, so that no swap area stays off. */
-  private static String script(List<String> cautions, List<String> commands) {
-    return Stream.concat(
-            cautions.stream().map(each -> "# " + each),
-            commands.stream().map(each -> each + " || status=1"))
-        .collect(
-            Collectors.joining(
-                "\n",
-                "#!/bin/sh\n# Run this as root on the captured machine.\nstatus=0\n",
-                "\nexit $status\n"));
+  private static String fileOf(Change change) {
+    return change.needsReboot() ? "persist.sh" : "try.sh";
+  }
+
+  private static String script(Change change, String code) {
+    return "#!/bin/sh\n# Run this as root on the captured machine%s.\n%s%s\n"
+        .formatted(
+            change.needsReboot() ? ", and then reboot" : "",
+            change.cautions().stream()
+                .map(each -> "# " + each + "\n")
+                .collect(Collectors.joining()),
+            code);
   }
 
   /** The groups of threads, or only the first ones. */

@@ -2,9 +2,12 @@ package io.faultline.study.capture;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.MachineSpec;
+import io.faultline.study.output.ShellScript;
+import io.faultline.study.output.ShellWords;
 import io.faultline.trace.Capture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +19,8 @@ import java.util.stream.Stream;
  * @param words what to do, as a part of a sentence
  * @param pageCluster the value of {@code vm.page-cluster} afterward
  * @param disruption orders the changes, from the mildest
+ * @param commands may call the functions of {@link ShellScript}, as may {@code undo}
+ * @param needsReboot whether the commands only write files for the next boot
  * @param cautions what to know before running the commands, in sentences
  */
 public record Change(
@@ -25,6 +30,7 @@ public record Change(
     int disruption,
     List<String> commands,
     List<String> undo,
+    boolean needsReboot,
     List<String> cautions) {
 
   private static final int DEFAULT_PAGE_CLUSTER = 3;
@@ -39,28 +45,39 @@ public record Change(
   /** The changes that can make a difference to a capture, alone and in pairs. */
   public static List<Change> candidates(Capture capture, Experiment captured) {
     int now = captured.machine().pageCluster();
-    List<Change> windows =
-        PAGE_CLUSTERS.stream()
-            .filter(each -> each != now)
-            .map(each -> ofPageCluster(now, each))
-            .toList();
-    List<Change> all = new ArrayList<>(windows);
+    List<Change> all = new ArrayList<>(windows(now, false).toList());
     ofReadaheadKind(capture, captured).stream()
-        .flatMap(kind -> Stream.concat(Stream.of(kind), windows.stream().map(kind::and)))
+        .flatMap(
+            kind -> Stream.concat(Stream.of(kind), windows(now, kind.needsReboot).map(kind::and)))
         .filter(each -> each.pageCluster > 0)
         .forEach(all::add);
     return all;
   }
 
-  private static Change ofPageCluster(int now, int value) {
-    return new Change(
-        List.of("vm.page-cluster=" + value),
-        "set vm.page-cluster to " + value,
-        value,
-        value == DEFAULT_PAGE_CLUSTER ? BACK_TO_DEFAULT : AWAY_FROM_DEFAULT,
-        List.of("sysctl -w vm.page-cluster=" + value),
-        List.of("sysctl -w vm.page-cluster=" + now),
-        List.of());
+  private static Stream<Change> windows(int now, boolean atBoot) {
+    return PAGE_CLUSTERS.stream()
+        .filter(value -> value != now)
+        .map(value -> ofPageCluster(now, value, atBoot));
+  }
+
+  private static Change ofPageCluster(int now, int value, boolean atBoot) {
+    Change change =
+        new Change(
+            List.of("vm.page-cluster=" + value),
+            "set vm.page-cluster to " + value,
+            value,
+            value == DEFAULT_PAGE_CLUSTER ? BACK_TO_DEFAULT : AWAY_FROM_DEFAULT,
+            List.of("sysctl -w vm.page-cluster=" + value),
+            List.of("sysctl -w vm.page-cluster=" + now),
+            false,
+            List.of());
+    return atBoot
+        ? change.byFiles(
+            Map.of(
+                "/etc/sysctl.d/zz-faultline-page-cluster.conf",
+                List.of("vm.page-cluster = " + value)),
+            List.of())
+        : change;
   }
 
   /**
@@ -77,7 +94,7 @@ public record Change(
     List<HostArea> rotational =
         HostArea.of(capture, captured).filter(HostArea::isRotational).toList();
     if (rotational.isEmpty()) {
-      return Optional.of(ofVmaReadahead(machine));
+      return Optional.of(ofVmaReadahead(machine, false));
     }
     if (!rotational.stream().allMatch(HostArea::answersLikeFlash)) {
       return Optional.empty();
@@ -97,21 +114,54 @@ public record Change(
             WITH_SWAPOFF,
             HostArea.reopened(rotational, false),
             HostArea.reopened(rotational, true),
+            false,
             HostArea.cautions(rotational));
-    return Optional.of(machine.vmaRaEnabled() ? cleared : cleared.and(ofVmaReadahead(machine)));
+    Change safe =
+        HostArea.lackOfRoom(rotational)
+            .map(why -> List.of("This needs a udev rule and a reboot, because " + why + "."))
+            .map(why -> joined(why, HostArea.placeholders(rotational)))
+            .map(cautions -> cleared.byFiles(HostArea.bootFiles(rotational), cautions))
+            .map(change -> change.requiring(HostArea.prerequisites(rotational)))
+            .orElse(cleared);
+    return Optional.of(
+        machine.vmaRaEnabled() ? safe : safe.and(ofVmaReadahead(machine, safe.needsReboot)));
   }
 
-  private static Change ofVmaReadahead(MachineSpec machine) {
+  private static Change ofVmaReadahead(MachineSpec machine, boolean atBoot) {
     boolean now = machine.vmaRaEnabled();
-    String file = " > /sys/kernel/mm/swap/vma_ra_enabled";
+    String file = "/sys/kernel/mm/swap/vma_ra_enabled";
+    Change change =
+        new Change(
+            List.of("machine.vma-ra-enabled=" + !now),
+            "turn VMA readahead " + (now ? "off" : "on"),
+            machine.pageCluster(),
+            now ? AWAY_FROM_DEFAULT : BACK_TO_DEFAULT,
+            List.of("echo " + !now + " > " + file),
+            List.of("echo " + now + " > " + file),
+            false,
+            List.of());
+    return atBoot
+        ? change.byFiles(
+            Map.of(
+                "/etc/tmpfiles.d/00-faultline-vma_ra_enabled.conf",
+                List.of("w " + file + " - - - - " + !now)),
+            List.of())
+        : change;
+  }
+
+  /** The same change, made by files that the next boot reads. A path is a word of the shell. */
+  private Change byFiles(Map<String, List<String>> files, List<String> otherCautions) {
     return new Change(
-        List.of("machine.vma-ra-enabled=" + !now),
-        "turn VMA readahead " + (now ? "off" : "on"),
-        machine.pageCluster(),
-        now ? AWAY_FROM_DEFAULT : BACK_TO_DEFAULT,
-        List.of("echo " + !now + file),
-        List.of("echo " + now + file),
-        List.of());
+        keys,
+        words,
+        pageCluster,
+        disruption,
+        files.entrySet().stream()
+            .map(file -> "write_file " + file.getKey() + " " + ShellWords.line(file.getValue()))
+            .toList(),
+        files.keySet().stream().map(path -> "remove_file " + path).toList(),
+        true,
+        otherCautions);
   }
 
   private Change and(Change next) {
@@ -121,14 +171,40 @@ public record Change(
         next.pageCluster,
         disruption + next.disruption,
         joined(commands, next.commands),
-        joined(undo, next.undo),
+        joined(next.undo, undo),
+        needsReboot,
         joined(cautions, next.cautions));
   }
 
-  /** The same change with a further caution. */
-  public Change cautioning(String sentence) {
+  /** The same change with commands that first check the machine. */
+  public Change requiring(List<String> checks) {
     return new Change(
-        keys, words, pageCluster, disruption, commands, undo, joined(cautions, List.of(sentence)));
+        keys,
+        words,
+        pageCluster,
+        disruption,
+        joined(checks, commands),
+        undo,
+        needsReboot,
+        cautions);
+  }
+
+  /** The {@link #commands} as one command that stops at its first failure. */
+  public String script() {
+    return ShellScript.of(id(), commands, "Fix the cause and repeat it, or run the undo step.");
+  }
+
+  public String undoScript() {
+    return ShellScript.of(id(), undo, "Fix the cause and repeat it.");
+  }
+
+  /** Whether the commands have guards, and so work only as scripts. */
+  boolean needsScripts() {
+    return ShellScript.callsFunctions(commands);
+  }
+
+  private String id() {
+    return "%08x".formatted(commands.hashCode());
   }
 
   private static List<String> joined(List<String> first, List<String> second) {

@@ -5,16 +5,19 @@ import io.faultline.config.Experiment;
 import io.faultline.config.Release;
 import io.faultline.config.Sizes;
 import io.faultline.device.DeviceModel;
+import io.faultline.study.output.ShellScript;
 import io.faultline.study.output.ShellWords;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CaptureFacts;
 import io.faultline.trace.CapturedLayout.Place;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +28,7 @@ record HostArea(Capture capture, Experiment captured, int number) {
   private static final String UNKNOWN_PATH = "SWAP_AREA";
   private static final String UNKNOWN_DISK = "DRIVE";
   private static final int KIB_OF_PAGE = 4;
+  private static final int BYTES_OF_PAGE = 4096;
 
   /** The number of a partition, as in {@code sda2} and {@code nvme0n1p2}. */
   private static final Pattern PARTITION =
@@ -97,36 +101,59 @@ record HostArea(Capture capture, Experiment captured, int number) {
         .orElse(UNKNOWN_PATH);
   }
 
-  /**
-   * The commands that set the flag of some areas. Each swapon runs even after a failure.
-   *
-   * <p>Where {@link #swapoffReadsFlag}, the flag first gets back the value that swapon saw. No file
-   * of the kernel has that value, so a mark in /run tells whether these commands have changed it.
-   */
+  /** The commands that set the flag of some areas, one after the other. */
   static List<String> reopened(List<HostArea> areas, boolean rotational) {
-    List<String> restore = new ArrayList<>();
-    List<String> change = new ArrayList<>();
-    areas.forEach(area -> change.add(ShellWords.line(List.of("swapoff", area.path()))));
-    for (String disk : areas.stream().map(HostArea::disk).distinct().toList()) {
-      String flag = ShellWords.line(List.of("/sys/block/" + disk + "/queue/rotational"));
-      change.add("echo %s > %s".formatted(rotational ? 1 : 0, flag));
-      if (areas.get(0).swapoffReadsFlag()) {
-        String mark = ShellWords.line(List.of("/run/faultline-" + disk));
-        restore.add("if [ -e %s ]; then echo 0; else echo 1; fi > %s".formatted(mark, flag));
-        change.add((rotational ? "rm -f " : "touch ") + mark);
-      }
-    }
-    change.addAll(0, restore);
-    return Stream.concat(
-            Stream.of(String.join(" && ", change)), areas.stream().map(HostArea::swapon))
+    List<String> commands = new ArrayList<>(prerequisites(areas));
+    commands.add(
+        areas.stream()
+            .map(area -> ShellScript.command("swap_line", area.path()))
+            .collect(
+                Collectors.joining(
+                    "; ",
+                    "need_room_for \"$(",
+                    ")\" 'Stop the workload and repeat this step, or change the flag with a udev rule and a reboot.'")));
+    areas.forEach(area -> commands.add(area.setRotational(rotational)));
+    return commands;
+  }
+
+  static List<String> prerequisites(List<HostArea> areas) {
+    return areas.stream()
+        .flatMap(
+            area ->
+                Stream.of(
+                    ShellScript.command("need_swap", area.path()),
+                    ShellScript.command(
+                        "need_file", "/sys/block/" + area.disk() + "/queue/rotational")))
+        .distinct()
         .toList();
   }
 
   /**
-   * Before 68f78bf55b24 in Linux 6.19, swapoff reads the drive's flag again to decide whether to
-   * lower {@code nr_rotate_swap} (mm/swapfile.c). Any value but 0 keeps VMA readahead off. The
-   * precaution does no harm on a kernel that has a backport, or whose version is unknown.
+   * The files that clear the flag at each boot, with their lines. A path is a word of the shell.
+   * systemd waits for udev before it turns on a partition, but not before a file. That wait is no
+   * requirement, so the swap file also comes up if the drive gets another name.
    */
+  static Map<String, List<String>> bootFiles(List<HostArea> areas) {
+    Map<String, List<String>> files = new LinkedHashMap<>();
+    for (HostArea area : areas) {
+      files.put(
+          ShellScript.command("/etc/udev/rules.d/90-faultline-" + area.disk() + ".rules"),
+          List.of(
+              "ACTION!=\"remove\", KERNEL==\"%s\", ATTR{queue/rotational}=\"0\""
+                  .formatted(area.disk())));
+      if (!area.path().startsWith("/dev/")) {
+        String device = "dev-" + area.disk().replace("-", "\\x2d").replace('!', '-') + ".device";
+        files.put(
+            "\"/etc/systemd/system/$(%s).d/zz-faultline-udev.conf\""
+                .formatted(
+                    ShellScript.command("systemd-escape", "--path", "--suffix=swap", area.path())),
+            List.of("[Unit]", "Wants=" + device, "After=" + device));
+      }
+    }
+    return files;
+  }
+
+  /** Before Linux 6.19, {@code set_rotational} relies on a mark that a reboot removes. */
   private boolean swapoffReadsFlag() {
     return capture
         .facts()
@@ -136,8 +163,9 @@ record HostArea(Capture capture, Experiment captured, int number) {
         .isEmpty();
   }
 
-  private String swapon() {
-    List<String> swapon = new ArrayList<>(List.of("swapon"));
+  private String setRotational(boolean rotational) {
+    List<String> swapon =
+        new ArrayList<>(List.of("set_rotational", rotational ? "1" : "0", disk(), path()));
     capture.facts().numberOfArea(number, "priority").stream()
         .filter(priority -> priority >= 0)
         .forEach(priority -> Collections.addAll(swapon, "-p", String.valueOf(priority)));
@@ -145,21 +173,18 @@ record HostArea(Capture capture, Experiment captured, int number) {
         .filter(List.of("once", "pages", "both")::contains)
         .ifPresent(
             policy -> swapon.add(policy.equals("both") ? "--discard" : "--discard=" + policy));
-    swapon.add(path());
     return ShellWords.line(swapon);
   }
 
   /** What to know before some areas are {@link #reopened}. */
   static List<String> cautions(List<HostArea> areas) {
-    List<String> cautions = new ArrayList<>(List.of(swapoffRisk(areas)));
-    if (areas.stream().anyMatch(area -> area.path().equals(UNKNOWN_PATH))) {
-      cautions.add("Replace " + UNKNOWN_PATH + " with the name in /proc/swaps.");
-    }
-    if (areas.stream().anyMatch(area -> area.disk().equals(UNKNOWN_DISK))) {
-      cautions.add("Replace " + UNKNOWN_DISK + " with the drive's name in lsblk.");
-    }
+    List<String> cautions = new ArrayList<>();
+    cautions.add(
+        "swapoff reads %s back into memory, which can stall programs. The commands stop if that does not fit."
+            .formatted(used(areas).map(Sizes::inWords).orElse("the whole area")));
+    cautions.addAll(placeholders(areas));
     if (areas.stream().anyMatch(area -> area.field("discard").isEmpty())) {
-      cautions.add("If /etc/fstab has a discard option, add it to swapon.");
+      cautions.add("If /etc/fstab has a discard option, add it to the last lines of each script.");
     }
     if (areas.get(0).swapoffReadsFlag()) {
       cautions.add("After a reboot, capture again first.");
@@ -167,21 +192,49 @@ record HostArea(Capture capture, Experiment captured, int number) {
     return cautions;
   }
 
-  static String swapoffRisk(List<HostArea> areas) {
+  static List<String> placeholders(List<HostArea> areas) {
+    List<String> cautions = new ArrayList<>();
+    if (areas.stream().anyMatch(area -> area.path().equals(UNKNOWN_PATH))) {
+      cautions.add("Replace " + UNKNOWN_PATH + " with the name in /proc/swaps.");
+    }
+    if (areas.stream().anyMatch(area -> area.disk().equals(UNKNOWN_DISK))) {
+      cautions.add("Replace " + UNKNOWN_DISK + " with the drive's name in lsblk.");
+    }
+    return cautions;
+  }
+
+  /** The pages in those areas that state them; empty if none does. */
+  private static Optional<Long> used(List<HostArea> areas) {
+    return areas.stream()
+        .flatMap(area -> area.capture.facts().numberOfArea(area.number, "used").stream().boxed())
+        .reduce(Long::sum);
+  }
+
+  /**
+   * Why {@code need_room} would have refused to empty some areas during the capture, as a sentence
+   * without its period; empty if the capture does not show that.
+   */
+  static Optional<String> lackOfRoom(List<HostArea> areas) {
     CaptureFacts facts = areas.get(0).capture.facts();
-    List<OptionalLong> used =
-        areas.stream().map(area -> facts.numberOfArea(area.number, "used")).toList();
-    long pages = used.stream().flatMapToLong(OptionalLong::stream).sum();
-    String reads =
-        "swapoff reads %s back into memory"
-            .formatted(
-                used.contains(OptionalLong.empty()) ? "the whole area" : Sizes.inWords(pages));
+    long pages = used(areas).orElse(0L);
     long available =
         facts.number("before.meminfo.memavailable").orElse(Long.MAX_VALUE) / KIB_OF_PAGE;
-    return pages > available
-        ? "%s, but only %s is available. Stop the workload first, or processes can be OOM-killed."
-            .formatted(reads, Sizes.inWords(available))
-        : reads
-            + ". That can stall programs, and get them OOM-killed if the machine or their cgroup lacks the room.";
+    if (pages > available / 2) {
+      return Optional.of(
+          "swapoff would read %s back into memory, and only %s is available"
+              .formatted(Sizes.inWords(pages), Sizes.inWords(available)));
+    }
+    long limit = facts.number("before.memory.max").orElse(Long.MAX_VALUE) / BYTES_OF_PAGE;
+    long back =
+        Math.min(pages, facts.number("before.memory.swap.current").orElse(0) / BYTES_OF_PAGE);
+    long held =
+        (facts.number("before.memory.stat.anon").orElse(0)
+                + facts.number("before.memory.stat.shmem").orElse(0))
+            / BYTES_OF_PAGE;
+    return back > 0 && held + back > 0.9 * limit
+        ? Optional.of(
+            "swapoff would read %s back into a cgroup whose limit of %s has no room for that"
+                .formatted(Sizes.inWords(back), Sizes.inWords(limit)))
+        : Optional.empty();
   }
 }

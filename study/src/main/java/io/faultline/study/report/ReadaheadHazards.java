@@ -4,6 +4,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.Sizes;
 import io.faultline.study.capture.Change;
 import io.faultline.trace.CaptureFacts;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,12 +34,11 @@ public record ReadaheadHazards(CaptureFacts facts, Experiment captured) {
         .findFirst();
   }
 
-  /** Adds a caution if the capture does not state the limits of the other cgroups. */
-  public Change withCaution(Change change) {
+  /** Leaves the check to the commands if the capture does not state the other cgroups' limits. */
+  public Change guarded(Change change) {
     return plugsMore(change) && facts.text("smallest-memory-max").isEmpty()
-        ? change.cautioning(
-            "Do not raise vm.page-cluster if a cgroup has a limit below %s MiB, because a kernel bug can then OOM-kill it. 'grep -rvx max --include=memory.max /sys/fs/cgroup' lists the limits."
-                .formatted(KnownBug.plugSafeMib(captured.kernel())))
+        ? change.requiring(
+            List.of("need_no_small_cgroup " + KnownBug.plugSafeMib(captured.kernel())))
         : change;
   }
 

@@ -90,7 +90,7 @@ public final class RunTables {
     }
     CaptureText text = new CaptureText(summary.capture());
     return headline.and(
-        text.commands(),
+        text.commands(all),
         text.threads(all),
         text.tried(),
         Section.of(text.agreement(), text.lacks()));
@@ -106,7 +106,7 @@ public final class RunTables {
     Screen screen = new Screen().always(new Sentences(Headline.sentences(summary)));
     if (summary.capture() != null) {
       CaptureText text = new CaptureText(summary.capture());
-      screen.gap().always(text.commands());
+      screen.gap().always(text.commands(all));
       screen.gap().ifRoom(text.threads(false));
       screen.gap().ifRoom(text.tried());
       screen.gap().ifRoom(text.agreement()).always(text.lacks()).always(invariants());

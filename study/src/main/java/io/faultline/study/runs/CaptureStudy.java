@@ -91,9 +91,7 @@ final class CaptureStudy {
     Set<String> notes = new LinkedHashSet<>();
     List<Change> safe = new ArrayList<>();
     for (Change change : Change.candidates(capture, captured)) {
-      hazards
-          .against(change)
-          .ifPresentOrElse(notes::add, () -> safe.add(hazards.withCaution(change)));
+      hazards.against(change).ifPresentOrElse(notes::add, () -> safe.add(hazards.guarded(change)));
     }
     Results<Change, Attempt> results =
         runner.run(

@@ -110,8 +110,18 @@ share_of_memory() {
   awk -v share="$1" '$1 == "MemTotal:" { printf "%.0f", $2 * share }' /proc/meminfo
 }
 
+# Prints the line of an area in /proc/swaps, and fails if there is none.
+swap_line() {
+  name=$1 awk '{ area = $1; gsub(/\\040/, " ", area) } area == ENVIRON["name"] { print; found = 1 }
+    END { exit !found }' /proc/swaps
+}
+
 is_swap() {
-  sed 's/ .*//; s/\\040/ /g' /proc/swaps | grep -qxF "$1"
+  swap_line "$1" >/dev/null
+}
+
+need_swap() {
+  is_swap "$1" || fail "$1 is not in /proc/swaps, so this recommendation does not fit here."
 }
 
 # other_areas zram|drive lists the areas that this recommendation has not added, the highest priority first.
@@ -120,13 +130,55 @@ other_areas() {
     NR > 1 && $1 != own && index($1, id) == 0 && ($1 ~ /zram[0-9]+$/) == (kind == "zram")' /proc/swaps | sort -k5,5nr
 }
 
-# Takes lines of /proc/swaps.
+# The one guard of every command that takes memory away. It has two forms:
+#   need_room REMEDY KIB [swapped]          so much memory is taken, or comes back from swap
+#   need_room REMEDY 0 CGROUP FILE LIMIT    a limit is lowered to so many KiB
+# swapoff charges each page to its cgroup, so free memory elsewhere does not prevent a kill there. What a cgroup holds
+# is its usage less the caches that reclaim can drop. If the kernel does not count its swap, all pages may be its own.
+# Only memory.high may rely on free swap, because the kernel kills if reclaim does not meet a new memory.max quickly.
+need_room() {
+  # Pages must fit into half of the available memory, and into 90 % of the limit of their cgroup.
+  full=$(
+    case $# in
+      3) find /sys/fs/cgroup -name memory.stat 2>/dev/null || true ;;
+      5) printf '%s\n' "/sys/fs/cgroup$3/memory.stat" ;;
+    esac | awk -v kib="$2" -v lowered="${4-}" -v limit="${5-0}" '
+      function get(file, key, value,  line, word) {
+        while ((getline line <file) > 0) {
+          split(line, word)
+          if (key == "" && line ~ /^[0-9]+$/) value = line
+          if (word[1] == key || word[1] == "total_" key) value = word[2]
+        }
+        close(file)
+        return value + 0
+      }
+      function own(name, absent) { return get(group "memory." name, "", absent) }
+      function stat(key, absent) { return get(group "memory.stat", key, absent) }
+      function least(a, b) { return a < b ? a : b }
+      BEGIN { none = 2 ^ 70; if (2 * kib > get("/proc/meminfo", "MemAvailable:", 0)) print "the machine" }
+      {
+        group = substr($0, 1, length($0) - length("memory.stat"))
+        held = own("current", own("usage_in_bytes", 0))
+        held -= stat("active_file", 0) + stat("inactive_file", 0) + stat("slab_reclaimable", 0)
+        swapped = own("swap.current", stat("swap", 1024 * kib))
+        room = own("max", own("limit_in_bytes", none))
+        back = least(swapped, 1024 * kib)
+        if (lowered != "" && 1024 * limit >= get(group lowered, "", none)) next
+        if (lowered == "memory.swap.max") back = swapped - 1024 * limit
+        if (lowered == "memory.max" || lowered == "memory.high") room = 1024 * limit
+        else if (back <= 0) next
+        spare = least(1024 * get("/proc/meminfo", "SwapFree:", 0), own("swap.max", none) - swapped)
+        if (lowered == "memory.high" && spare > 0) room += spare
+        if (held + back > 0.9 * room) { sub(".*fs.cgroup", "", group); print "the cgroup " group }
+      }'
+  ) || fail 'Cannot tell whether the pages fit.'
+  [ -z "$full" ] ||
+    fail "There are too many pages for the memory of $(printf '%s\n' "$full" | head -n 1), so this could stall or kill programs. $1"
+}
+
+# need_room_for LINES REMEDY takes lines of /proc/swaps.
 need_room_for() {
-  # Warning: swapoff moves every page of an area back into memory. This can stall the
-  # machine, so it is done only if the pages fit into half of the available memory.
-  printf '%s\n' "$1" | awk '$1 == "MemAvailable:" { free = $2 } NF == 5 { used += $4 }
-    END { exit (2 * used > free) }' - /proc/meminfo ||
-    fail "Swap holds too many pages to empty it safely. $2"
+  need_room "$2" "$(printf '%s\n' "$1" | awk '{ used += $4 } END { printf "%.0f", used }')" swapped
 }
 
 need_swap_on_drive() {
@@ -248,7 +300,7 @@ turn_off_others() {
       write_file "/run/systemd/system/$unit.d/zz-faultline-$id.trial.conf" '[Unit]' 'ConditionPathExists=!/'
       systemctl daemon-reload
     fi
-    swapoff "$area"
+    turn_off "$area" 'Use step 2 and reboot instead.'
   done
 }
 
@@ -287,10 +339,51 @@ turn_on_others() {
   forget areas
 }
 
+# turn_off AREA [REMEDY] has the only swapoff.
 turn_off() {
   is_swap "$1" || return 0
-  need_room_for "$(grep -F "$1 " /proc/swaps)" 'Reboot instead, and then repeat this step.'
+  need_room_for "$(swap_line "$1")" "${2-Reboot instead, and then repeat this step.}"
   swapoff "$1"
+}
+
+# set_rotational 0|1 DISK AREA OPTION... turns an area off and on again, because only swapon reads the drive's flag.
+# Before 68f78bf55b24 in Linux 6.19, swapoff reads the flag again to decide whether to lower nr_rotate_swap, so the flag
+# first gets back the value that swapon saw. No file of the kernel has that value, so a mark in /run tells.
+set_rotational() {
+  wanted=$1 flag=/sys/block/$2/queue/rotational area=$3
+  shift 3
+  mark=/run/faultline-ssd$(printf '%s' "$area" | tr / -)
+  if [ -e "$mark" ]; then seen=0; else seen=1; fi
+  [ "$seen" != "$wanted" ] || return 0
+  # Ctrl-C stops swapoff, but nothing may stop this step between swapoff and swapon.
+  trap : HUP INT TERM
+  before=$(cat "$flag")
+  echo "$seen" >"$flag"
+  (turn_off "$area" 'Stop the workload and repeat this step, or change the flag with a udev rule and a reboot.') || true
+  trap '' HUP INT TERM PIPE
+  if is_swap "$area"; then
+    echo "$before" >"$flag"
+    fail "$area was not turned off, so it keeps its flag."
+  fi
+  written=yes
+  echo "$wanted" >"$flag" || written=no
+  swapon "$@" "$area" || fail "$area is off, because swapon has failed. Turn it on yourself."
+  [ "$written" = yes ] || fail "Cannot write to $flag."
+  if [ "$wanted" = 0 ]; then touch "$mark"; else rm -f "$mark"; fi
+  trap - HUP INT TERM PIPE
+}
+
+# need_no_small_cgroup MIB
+need_no_small_cgroup() {
+  find /sys/fs/cgroup '(' -name memory.max -o -name memory.limit_in_bytes ')' -exec cat {} + 2>/dev/null |
+    awk -v mib="$1" '$1 != "max" && $1 < mib * 1048576 { small = 1 } END { exit small }' ||
+    fail "A cgroup has a limit below $1 MiB, and a kernel bug could OOM-kill it after this change. Ask for new advice."
+}
+
+# need_linux_before MAJOR MINOR
+need_linux_before() {
+  awk -F '[^0-9]' -v major="$1" -v minor="$2" '{ exit (1000 * $1 + $2 >= 1000 * major + minor) }' /proc/sys/kernel/osrelease ||
+    fail "Since Linux $1.$2, this change can get a cgroup OOM-killed. Run faultline advise on this machine."
 }
 
 # add_zram COMPRESSOR SIZE LIMIT, with shares of memory. The device gets a number that nothing else uses.

@@ -1,6 +1,5 @@
-package io.faultline.admin.advise;
+package io.faultline.study.output;
 
-import io.faultline.study.output.ShellWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,12 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Turns commands into one POSIX shell command that stops at its first failure. */
-final class ShellScript {
+public final class ShellScript {
 
   private static final Pattern DEFINITION = Pattern.compile("(?ms)^(\\w+)\\(\\) \\{$.*?^}$");
 
   /** The definitions in functions.sh, by name and in its order. */
-  static final Map<String, String> FUNCTIONS = functions();
+  public static final Map<String, String> FUNCTIONS = functions();
 
   private ShellScript() {}
 
@@ -46,7 +45,7 @@ final class ShellScript {
    * @param id tells the files of one recommendation from those of another
    * @param afterFailure what the reader is told to do if a command fails
    */
-  static String of(String id, List<String> commands, String afterFailure) {
+  public static String of(String id, List<String> commands, String afterFailure) {
     String body = String.join("\n", commands);
     Set<String> called = new HashSet<>();
     addCalled(body, called);
@@ -68,6 +67,13 @@ final class ShellScript {
         + "\n)";
   }
 
+  /** Whether commands work only inside {@link #of}, because they call its functions. */
+  public static boolean callsFunctions(List<String> commands) {
+    Set<String> called = new HashSet<>();
+    addCalled(String.join("\n", commands), called);
+    return !called.isEmpty();
+  }
+
   private static void addCalled(String code, Set<String> called) {
     for (String word : code.split("[\\s;()]+", -1)) {
       String definition = FUNCTIONS.get(word);
@@ -78,7 +84,7 @@ final class ShellScript {
   }
 
   /** A command whose words are all literal text. */
-  static String command(String... words) {
+  public static String command(String... words) {
     return ShellWords.line(List.of(words));
   }
 }
