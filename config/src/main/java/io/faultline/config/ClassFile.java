@@ -9,15 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 
 /**
  * What a class file refers to and declares (Java Virtual Machine Specification, chapter 4).
  *
  * @param classes the classes in its constant pool
  * @param used the fields and methods in its constant pool
+ * @param strings its string constants
+ * @param described the classes that its descriptors, signatures and annotations name
  */
 record ClassFile(
-    List<String> classes, List<Member> used, List<Declared> fields, List<Declared> methods) {
+    List<String> classes,
+    List<String> strings,
+    List<String> described,
+    List<Member> used,
+    List<Declared> fields,
+    List<Declared> methods) {
 
   /** A field or a method. The owner is a binary name, or the descriptor of an array. */
   record Member(String owner, String name, String descriptor) {}
@@ -27,6 +35,8 @@ record ClassFile(
 
   private record Pair(int first, int second) {}
 
+  private static final Pattern DESCRIBED = Pattern.compile("L([\\p{L}\\p{N}_$/]++)[;<]");
+
   static ClassFile read(byte[] code) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(code));
     in.skipNBytes(8);
@@ -34,6 +44,7 @@ record ClassFile(
     Map<Integer, String> texts = new TreeMap<>();
     Map<Integer, Integer> classes = new TreeMap<>();
     Map<Integer, Pair> signatures = new TreeMap<>();
+    List<Integer> strings = new ArrayList<>();
     List<Pair> references = new ArrayList<>();
     for (int index = 1; index < count; index++) {
       switch (in.readUnsignedByte()) {
@@ -41,7 +52,8 @@ record ClassFile(
         case 7 -> classes.put(index, in.readUnsignedShort());
         case 9, 10, 11 -> references.add(new Pair(in.readUnsignedShort(), in.readUnsignedShort()));
         case 12 -> signatures.put(index, new Pair(in.readUnsignedShort(), in.readUnsignedShort()));
-        case 8, 16, 19, 20 -> in.skipNBytes(2);
+        case 8 -> strings.add(in.readUnsignedShort());
+        case 16, 19, 20 -> in.skipNBytes(2);
         case 15 -> in.skipNBytes(3);
         case 5, 6 -> { // A long or a double takes two entries.
           in.skipNBytes(8);
@@ -65,6 +77,11 @@ record ClassFile(
     return new ClassFile(
         classes.values().stream()
             .map(index -> text.apply(index).replaceAll("^\\[+L?|;$", ""))
+            .toList(),
+        strings.stream().map(index -> texts.getOrDefault(index, "")).toList(),
+        texts.values().stream()
+            .flatMap(each -> DESCRIBED.matcher(each).results())
+            .map(found -> found.group(1).replace('/', '.'))
             .toList(),
         used,
         declarations(in, text),

@@ -9,15 +9,11 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.StringJoiner;
 import java.util.StringTokenizer;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -33,18 +28,18 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
  * The user's class path as files from which another process loads the same classes and resources. A
- * jar stays as it is, a directory becomes a jar, and all source files become one file with their
- * text and their compiled classes. The same input always gives the same bytes.
+ * jar stays as it is, a directory becomes a jar of only the {@link NeededFiles}, and all source
+ * files become one file with their text and their compiled classes. The same input always gives the
+ * same bytes.
  */
 public final class ClassPathCopy {
 
-  private static final long MOST_BYTES_OF_A_DIRECTORY = 1L << 30;
-  private static final int MOST_FILES_OF_A_DIRECTORY = 100_000;
   private static final LocalDateTime NO_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
   /** Writes a file, and leaves the stream open. */
@@ -66,10 +61,11 @@ public final class ClassPathCopy {
   /**
    * The parts of this process's class path, in the order in which they are searched.
    *
-   * @param withheld the files and directories inside a directory that are neither read nor copied
-   * @throws IOException if a directory is too large
+   * @param classNames the classes that the other process will select
+   * @param withheld what is not copied from a directory even if a class declares it
    */
-  public static List<Part> parts(Predicate<Path> withheld) throws IOException {
+  public static List<Part> parts(Collection<String> classNames, Predicate<Path> withheld)
+      throws IOException {
     if (!(OwnClasses.loader() instanceof OwnClassLoader own)) {
       return List.of();
     }
@@ -90,8 +86,15 @@ public final class ClassPathCopy {
         throw new IOException(e);
       }
     }
+    List<String> roots = new ArrayList<>(classNames);
+    roots.addAll(own.compiled.keySet()); // An older Java compiles all of them again.
+    NeededFiles needed = new NeededFiles(own, roots);
     for (Path library : libraries) {
-      parts.add(new Part(library.toString(), true, contentOf(library, withheld)));
+      Content content =
+          Files.isDirectory(library)
+              ? contentOf(library, needed, withheld)
+              : out -> Files.copy(library, out);
+      parts.add(new Part(library.toString(), true, content));
     }
     return parts;
   }
@@ -128,11 +131,10 @@ public final class ClassPathCopy {
     }
   }
 
-  private static Content contentOf(Path library, Predicate<Path> withheld) throws IOException {
-    if (!Files.isDirectory(library)) {
-      return out -> Files.copy(library, out);
-    }
-    SortedMap<String, Path> entries = entriesOf(library, withheld);
+  private static Content contentOf(Path directory, NeededFiles needed, Predicate<Path> withheld)
+      throws IOException {
+    Selection selection = new Selection(needed, withheld);
+    selection.add(directory, "");
     return out -> {
       try (ZipOutputStream zip =
           new ZipOutputStream(out) {
@@ -142,11 +144,11 @@ public final class ClassPathCopy {
               def.end();
             }
           }) {
-        for (Map.Entry<String, Path> each : entries.entrySet()) {
-          ZipEntry entry = new ZipEntry(each.getKey());
-          entry.setTimeLocal(NO_TIME);
-          zip.putNextEntry(entry);
-          if (!entry.isDirectory()) {
+        begin(zip, LeftOutFiles.ENTRY);
+        zip.write(LeftOutFiles.entry(selection.leftOut));
+        for (Map.Entry<String, Path> each : selection.entries.entrySet()) {
+          begin(zip, each.getKey());
+          if (!each.getKey().endsWith("/")) {
             Files.copy(each.getValue(), zip);
           }
         }
@@ -154,54 +156,44 @@ public final class ClassPathCopy {
     };
   }
 
-  private static SortedMap<String, Path> entriesOf(Path directory, Predicate<Path> withheld)
-      throws IOException {
-    SortedMap<String, Path> entries = new TreeMap<>();
-    Files.walkFileTree(
-        directory,
-        EnumSet.of(FileVisitOption.FOLLOW_LINKS),
-        Integer.MAX_VALUE,
-        new SimpleFileVisitor<>() {
-          private long bytes;
+  private static void begin(ZipOutputStream zip, String name) throws IOException {
+    ZipEntry entry = new ZipEntry(name);
+    entry.setTimeLocal(NO_TIME);
+    zip.putNextEntry(entry);
+  }
 
-          @Override
-          public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes)
-              throws IOException {
-            if (inner.equals(directory)) {
-              return FileVisitResult.CONTINUE;
-            }
-            return withheld.test(inner) ? FileVisitResult.SKIP_SUBTREE : add(inner, "/");
-          }
+  /** Divides a directory. It enters only those directories below which something is needed. */
+  private static final class Selection {
+    private final SortedMap<String, Path> entries = new TreeMap<>();
+    private final List<String> leftOut = new ArrayList<>();
+    private final NeededFiles needed;
+    private final Predicate<Path> withheld;
 
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            if (!attributes.isRegularFile() || !Files.isReadable(file) || withheld.test(file)) {
-              return FileVisitResult.CONTINUE;
-            }
-            bytes += attributes.size();
-            return add(file, "");
-          }
+    Selection(NeededFiles needed, Predicate<Path> withheld) {
+      this.needed = needed;
+      this.withheld = withheld;
+    }
 
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException unreadableOrALoop) {
-            return FileVisitResult.CONTINUE;
+    void add(Path directory, String prefix) throws IOException {
+      List<Path> files;
+      try (Stream<Path> all = Files.list(directory)) {
+        files = all.filter(Files::isReadable).toList();
+      }
+      for (Path file : files) {
+        boolean isDirectory = Files.isDirectory(file);
+        String name = prefix + file.getFileName() + (isDirectory ? "/" : "");
+        boolean wanted =
+            isDirectory ? needed.hasBelow(name) : needed.has(name) && Files.isRegularFile(file);
+        if (!wanted || withheld.test(file)) {
+          leftOut.add(name);
+        } else {
+          entries.put(name, file);
+          if (isDirectory) {
+            add(file, name);
           }
-
-          private FileVisitResult add(Path file, String end) throws IOException {
-            StringJoiner name = new StringJoiner("/", "", end);
-            directory.relativize(file).forEach(part -> name.add(part.toString()));
-            entries.put(name.toString(), file);
-            if (bytes > MOST_BYTES_OF_A_DIRECTORY || entries.size() > MOST_FILES_OF_A_DIRECTORY) {
-              throw new IOException(
-                  directory
-                      + " has more than 1 GiB or 100,000 files; give --class-path a directory"
-                      + " with only your classes, or a jar");
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return entries;
+        }
+      }
+    }
   }
 
   /** The text goes along because a fingerprint is computed from it. */
@@ -248,7 +240,7 @@ public final class ClassPathCopy {
       urls.add(jar.toUri().toURL());
     }
     if (!(behind instanceof OwnClassLoader own)) {
-      return new OwnClassLoader("", urls, classes, behind);
+      return new OwnClassLoader("", urls, classes, behind, LeftOutFiles.of(jars));
     }
     try (URLClassLoader copied = new URLClassLoader(urls.toArray(URL[]::new), null)) {
       own.compiled.forEach(
@@ -259,7 +251,7 @@ public final class ClassPathCopy {
           });
     }
     urls.addAll(List.of(own.getURLs()));
-    return new OwnClassLoader(own.classPath, urls, classes, own.getParent());
+    return new OwnClassLoader(own.classPath, urls, classes, own.getParent(), LeftOutFiles.of(jars));
   }
 
   private static SortedMap<String, OwnClassLoader.Compiled> readSources(Path file, List<Path> jars)

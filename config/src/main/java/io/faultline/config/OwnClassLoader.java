@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Enumeration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -65,13 +66,24 @@ final class OwnClassLoader extends URLClassLoader {
 
   private final Map<String, ClassIdentity> identities = new TreeMap<>();
   private final OpenedFiles opened = new OpenedFiles();
+  private final LeftOutFiles leftOut;
 
   OwnClassLoader(
       String classPath,
       List<URL> libraries,
       SortedMap<String, Compiled> compiled,
       ClassLoader parent) {
+    this(classPath, libraries, compiled, parent, LeftOutFiles.NONE);
+  }
+
+  OwnClassLoader(
+      String classPath,
+      List<URL> libraries,
+      SortedMap<String, Compiled> compiled,
+      ClassLoader parent,
+      LeftOutFiles leftOut) {
     super(NAME, libraries.toArray(URL[]::new), parent);
+    this.leftOut = leftOut;
     this.compiled = compiled;
     this.classPath = classPath;
     libraries.forEach(opened::add);
@@ -105,6 +117,7 @@ final class OwnClassLoader extends URLClassLoader {
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     if (!stored.containsKey(name)) {
       if (super.findResource(fileOf(name)) == null) {
+        leftOut.refuse(fileOf(name), false);
         throw new ClassNotFoundException(name);
       }
       readAhead(name);
@@ -121,11 +134,19 @@ final class OwnClassLoader extends URLClassLoader {
   @Override
   public @Nullable URL findResource(String name) {
     URL file = super.findResource(name);
+    leftOut.refuse(name, file != null);
     if (file != null) {
       opened.add(file);
       used.add(name);
     }
     return file;
+  }
+
+  @Override
+  public Enumeration<URL> findResources(String name) throws IOException {
+    Enumeration<URL> files = super.findResources(name);
+    leftOut.refuse(name, files.hasMoreElements());
+    return files;
   }
 
   private void readAhead(String className) {
@@ -248,7 +269,7 @@ final class OwnClassLoader extends URLClassLoader {
     return classes;
   }
 
-  private static String sha256(Collection<byte[]> contents) {
+  static String sha256(Collection<byte[]> contents) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       contents.forEach(digest::update);

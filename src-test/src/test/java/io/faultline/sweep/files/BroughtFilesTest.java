@@ -46,6 +46,10 @@ class BroughtFilesTest {
       """
       import io.faultline.actors.readahead.*;
       public class Mine implements ReadaheadHeuristic {
+        static final String[] DECLARED = {
+          ".lock", "/.ssh/id_ed25519", "out/status.json", "node/journal.mv.db", "node/files/lock",
+          "files/status.json", "any name", "../s.conf", "/", "data", "data/"
+        };
         private final int pages;
         public Mine() throws Exception {
           try (var in = Mine.class.getResourceAsStream("/data/pages")) { pages = in.read() - '0'; }
@@ -252,9 +256,14 @@ class BroughtFilesTest {
   }
 
   @Test
-  void keysResultsJournalsAndStoresInTheClassPathStayHere() throws Exception {
+  void undeclaredFilesAndEvenDeclaredKeysResultsJournalsAndStoresStayHere() throws Exception {
     for (String name :
         List.of(
+            "notes.txt",
+            "id_rsa",
+            "data/customers.csv",
+            "Other.java",
+            "other/Other.class",
             ".lock",
             ".ssh/id_ed25519",
             "out/.lock",
@@ -271,7 +280,8 @@ class BroughtFilesTest {
     Path copy = ready(files("node", true), sweep).all(FileList.Kind.JAR).get(0);
     try (ZipFile jar = new ZipFile(copy.toFile())) {
       assertThat(jar.stream().map(ZipEntry::getName).filter(name -> !name.endsWith("/")).toList())
-          .containsExactly("Mine.class", "data/pages", "files/status.json");
+          .containsExactly(
+              "META-INF/faultline-left-out", "Mine.class", "data/pages", "files/status.json");
     }
   }
 

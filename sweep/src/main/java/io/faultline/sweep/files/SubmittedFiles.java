@@ -45,7 +45,8 @@ public final class SubmittedFiles implements FileHolder, AutoCloseable {
   /**
    * Offers nothing yet.
    *
-   * @param withheld what it leaves out of a directory of the class path
+   * @param withheld what it leaves out of a directory of the class path, even if a class declares
+   *     it
    */
   public SubmittedFiles(Predicate<Path> withheld) {
     this.withheld = withheld;
@@ -59,8 +60,9 @@ public final class SubmittedFiles implements FileHolder, AutoCloseable {
     close();
     List<Entry> files = new ArrayList<>();
     try {
-      if (!SweepClasses.storedIn(plan.text()).fingerprints().isEmpty()) {
-        files.addAll(copyOfClassPath());
+      Set<String> classes = SweepClasses.storedIn(plan.text()).fingerprints().keySet();
+      if (!classes.isEmpty()) {
+        files.addAll(copyOfClassPath(classes));
       }
     } catch (IOException e) {
       close();
@@ -99,9 +101,9 @@ public final class SubmittedFiles implements FileHolder, AutoCloseable {
     }
   }
 
-  private List<Entry> copyOfClassPath() throws IOException {
+  private List<Entry> copyOfClassPath(Set<String> classes) throws IOException {
     List<Entry> files = new ArrayList<>();
-    for (ClassPathCopy.Part part : ClassPathCopy.parts(withheld)) {
+    for (ClassPathCopy.Part part : ClassPathCopy.parts(classes, withheld)) {
       FileChannel copy =
           FileChannel.open(
               Files.createTempFile("faultline-", ".classes"),
