@@ -178,7 +178,8 @@ public final class UserClasses {
    */
   private static Object instantiate(
       String subject, Class<?> found, ParameterDeclarations parameters) {
-    return Watchdog.creating(() -> construct(subject, found, parameters));
+    return StuckCalls.creating(
+        List.of(found.getName()), () -> construct(subject, found, parameters));
   }
 
   private static Object construct(
@@ -220,7 +221,7 @@ public final class UserClasses {
    * @throws IllegalArgumentException if it is missing or broken
    */
   private static Class<?> load(String subject, String className, List<String> known) {
-    return Watchdog.creating(() -> initialize(subject, className, known));
+    return StuckCalls.creating(List.of(className), () -> initialize(subject, className, known));
   }
 
   private static Class<?> initialize(String subject, String className, List<String> known) {

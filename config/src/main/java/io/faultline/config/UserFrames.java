@@ -77,6 +77,14 @@ final class UserFrames {
                     || frame.getMethodName().startsWith("write"));
   }
 
+  /** Whether a frame belongs to a class, to a superclass, or to a class nested in one of them. */
+  boolean hasCodeOf(Class<?> type) {
+    Class<?> parent = type.getSuperclass();
+    return ofUser.stream()
+            .anyMatch(frame -> (frame.getClassName() + "$").startsWith(type.getName() + "$"))
+        || (parent != null && hasCodeOf(parent));
+  }
+
   boolean isCalledByAkka() {
     return callers().limit(1).anyMatch(frame -> frame.getClassName().startsWith("akka."));
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +53,17 @@ public final class Watchdog {
 
     private final String problem;
     private final boolean calledByAkka;
+    private final transient UserFrames frames;
+    private final transient Thread thread;
+    private final boolean spins;
 
-    private Stall(UserFrames frames, String problem) {
+    private Stall(UserFrames frames, String problem, Thread thread, boolean spins) {
       super(frames.method() + " " + problem + " at " + frames.line());
       this.problem = problem + " at " + frames.line();
       this.calledByAkka = frames.isCalledByAkka();
+      this.frames = frames;
+      this.thread = thread;
+      this.spins = spins;
       setStackTrace(frames.all());
     }
 
@@ -69,15 +76,43 @@ public final class Watchdog {
     public String problem() {
       return problem;
     }
+
+    /** Whether the call has still not returned. */
+    boolean lasts() {
+      return UserFrames.of(thread.getStackTrace())
+          .filter(now -> now.method().equals(frames.method()))
+          .isPresent();
+    }
+
+    /** Gives a loop, which has been interrupted, the time to notice that. */
+    void awaitInterrupt() {
+      try {
+        if (spins) {
+          thread.join(MILLIS_FOR_AN_INTERRUPT);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    boolean isIn(Class<?> type) {
+      return frames.hasCodeOf(type);
+    }
+
+    /** What the thread does while the call lasts, in words. */
+    String thread() {
+      return "its thread still " + (spins ? "spins" : "waits");
+    }
   }
 
   /**
-   * Methods that have reached the limit of CPU time. Each loop that is left behind slows the other
-   * runs, so such a method gets only a part of that time from then on.
+   * Methods that have reached the limit of CPU time. If such a call has ended since, its class runs
+   * again, but the method gets only a part of that time.
    */
   private static final Set<String> LOOPED = new ConcurrentSkipListSet<>();
 
   private static final int SHARE_AFTER_A_LOOP = 20;
+  private static final long MILLIS_FOR_AN_INTERRUPT = 1000;
   private static final int INTERRUPTS_BEFORE_A_REPORT = 20;
 
   /** The number of calls of users' classes, on a thread that is being watched. */
@@ -108,12 +143,17 @@ public final class Watchdog {
    * @throws ConfigError if a call does not return
    */
   public static <T> T creating(Supplier<T> work) {
+    return creating(work, stall -> {});
+  }
+
+  static <T> T creating(Supplier<T> work, Consumer<Stall> onStall) {
     if (CALLS.get() != null) {
       return work.get();
     }
     try {
       return new Watchdog(Limits.DEFAULT, () -> 0, List::of).run(work);
     } catch (Stall stall) {
+      onStall.accept(stall);
       throw new ConfigError(String.valueOf(stall.getMessage()), stall);
     }
   }
@@ -303,13 +343,13 @@ public final class Watchdog {
       if (!hasDebugger()) {
         LOOPED.add(frames.method());
         thread.interrupt();
-        throw new Stall(frames, problem);
+        throw new Stall(frames, problem, thread, true);
       }
     }
 
     private void report(UserFrames frames, String problem) {
       if (!hasDebugger()) {
-        throw new Stall(frames, problem);
+        throw new Stall(frames, problem, thread, false);
       }
     }
   }

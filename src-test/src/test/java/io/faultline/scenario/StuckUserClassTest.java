@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A user's class that blocks, loops or exits ends its run with one line. */
@@ -79,14 +80,25 @@ class StuckUserClassTest {
   }
 
   /** No interrupt ends its wait. */
-  public static final class Joins implements ReadaheadHeuristic {
+  public static class Joins implements ReadaheadHeuristic {
     @Override
     public int window(ReadaheadState state, long position, int pageCluster) {
       return new CompletableFuture<Integer>().join();
     }
   }
 
-  public static final class Polls implements SlotAllocator {
+  // A class that is stuck is not run again, so each test has its own.
+  public static final class JoinsInFifo extends Joins {}
+
+  public static final class JoinsShuffled extends Joins {}
+
+  public static final class JoinsInParallel extends Joins {}
+
+  public static final class PollsInATest extends Polls {}
+
+  public static final class BlocksOnASpare extends Blocks {}
+
+  public static class Polls implements SlotAllocator {
     @Override
     public int choose(SwapMap map, int cpu) {
       while (map.freeSlots() > 0) {
@@ -130,7 +142,7 @@ class StuckUserClassTest {
     }
   }
 
-  public static final class Blocks implements DriveActor {
+  public static class Blocks implements DriveActor {
     @Override
     public Behavior<Request> create(VirtualClock clock) {
       return blocking();
@@ -195,10 +207,12 @@ class StuckUserClassTest {
 
   @Tag("integration")
   @ParameterizedTest
-  @ValueSource(strings = {"fifo", "shuffled", "parallel"})
-  void aBlockedHeuristicIsNamedWithItsMethodAndLine(String interleaving) {
+  @CsvSource({"fifo, InFifo", "shuffled, Shuffled", "parallel, InParallel"})
+  void aBlockedHeuristicIsNamedWithItsMethodAndLine(String interleaving, String suffix) {
     fails(
-        machine(select("readahead.algorithm", Joins.class), "interleaving=" + interleaving),
+        machine(
+            "readahead.algorithm=\"" + Joins.class.getName() + suffix + "\"",
+            "interleaving=" + interleaving),
         ".*Joins.window" + BLOCKED);
   }
 
@@ -227,7 +241,7 @@ class StuckUserClassTest {
   @Test
   void manyShortWaitsAreNotReportedAndTheNextRunWorksAfterAStall() {
     try (SpareRuntimes spares = new SpareRuntimes()) {
-      assertThatThrownBy(() -> machine(select("devices.d.actor", Blocks.class)).run(spares))
+      assertThatThrownBy(() -> machine(select("devices.d.actor", BlocksOnASpare.class)).run(spares))
           .hasMessageContaining("was blocked");
       Duration limit = Duration.ofMillis(600);
       Machine slow =
@@ -241,7 +255,9 @@ class StuckUserClassTest {
   void aPolicyOnTheThreadOfATestIsInterrupted() {
     Watchdog.keepingThread(
         () -> {
-          fails(machine(select("machine.slot-allocator", Polls.class)), ".*Polls.choose" + BLOCKED);
+          fails(
+              machine(select("machine.slot-allocator", PollsInATest.class)),
+              ".*Polls.choose" + BLOCKED);
           return true;
         });
 

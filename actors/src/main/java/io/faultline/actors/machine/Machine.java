@@ -37,6 +37,7 @@ import io.faultline.config.ObjectSpec;
 import io.faultline.config.PointName;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.Schedule;
+import io.faultline.config.StuckCalls;
 import io.faultline.config.Watchdog;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Span;
@@ -47,6 +48,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
@@ -99,7 +101,9 @@ public final class Machine {
     this.state =
         experiment.userClasses().isEmpty()
             ? new MachineState(experiment, progress::playedHistory)
-            : Watchdog.creating(() -> new MachineState(experiment, progress::playedHistory));
+            : StuckCalls.creating(
+                experiment.userClasses(),
+                () -> new MachineState(experiment, progress::playedHistory));
     progress.built(state);
     this.experiment = state.experiment;
     CaptureExperiment.in(experiment)
@@ -409,6 +413,7 @@ public final class Machine {
    * @throws io.faultline.actors.virtualtime.Deadlock if nothing is left to do before the end
    */
   public MachineReport run() {
+    refuseStuckClasses();
     try (VirtualRuntime runtime = settings().start()) {
       return runOn(runtime);
     }
@@ -416,7 +421,15 @@ public final class Machine {
 
   /** The same, more quickly if it is one of many. */
   public MachineReport run(SpareRuntimes spares) {
+    refuseStuckClasses();
     return spares.lend(settings(), this::runOn);
+  }
+
+  private void refuseStuckClasses() {
+    Optional<String> refusal = StuckCalls.refusal(experiment);
+    if (refusal.isPresent()) {
+      throw MachineFailure.ofUserClass(refusal.get(), null);
+    }
   }
 
   private VirtualRuntime.Builder settings() {
@@ -431,7 +444,7 @@ public final class Machine {
 
   private MachineReport runOn(VirtualRuntime runtime) {
     if (!experiment.userClasses().isEmpty()) {
-      runtime.watch(limits);
+      runtime.watch(limits, stall -> StuckCalls.add(stall, experiment));
     }
     runtime.whoWaits(() -> new WhoWaits(state).toString());
     state.clock(runtime::now);

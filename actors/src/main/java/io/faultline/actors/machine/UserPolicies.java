@@ -4,7 +4,7 @@ import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.zswap.Protections;
 import io.faultline.config.Experiment;
-import io.faultline.config.Watchdog;
+import io.faultline.config.StuckCalls;
 
 /** Validates the user classes of an experiment without running it. */
 public final class UserPolicies {
@@ -18,7 +18,7 @@ public final class UserPolicies {
    */
   public static void check(Experiment experiment) {
     if (!experiment.userClasses().isEmpty()) {
-      Watchdog.creating(() -> instantiate(experiment));
+      StuckCalls.creating(experiment.userClasses(), () -> instantiate(experiment));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.faultline.actors.virtualtime;
 
+import io.faultline.protocol.PolicyFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,5 +14,10 @@ public final class MachineFailure extends RuntimeException {
 
   MachineFailure(String message, @Nullable Throwable cause) {
     super(message, cause);
+  }
+
+  /** A failure for which a user's class is to blame. The user sees this line alone. */
+  public static MachineFailure ofUserClass(String line, @Nullable Throwable cause) {
+    return new MachineFailure(line, new PolicyFailure(line, cause));
   }
 }

@@ -11,7 +11,6 @@ import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
 import io.faultline.config.Interleaving;
 import io.faultline.config.Watchdog;
-import io.faultline.protocol.PolicyFailure;
 import io.faultline.protocol.VirtualClock;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -59,6 +58,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
   private Supplier<String> whoWaits = () -> NOBODY_KNOWS;
   private final List<UserActor<?, ?>> userActors = new ArrayList<>();
   private @Nullable Watchdog watchdog;
+  private Consumer<Watchdog.Stall> onStall = stall -> {};
 
   /** Set once a carrier is stuck in a user's class. Nothing can run or be stopped after that. */
   private @Nullable MachineFailure stalled;
@@ -191,6 +191,12 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
 
   /** Makes a call of a user's class that does not return a {@link MachineFailure}. */
   public void watch(Watchdog.Limits limits) {
+    watch(limits, stall -> {});
+  }
+
+  /** The same, and passes such a call on once the run has been given up. */
+  public void watch(Watchdog.Limits limits, Consumer<Watchdog.Stall> onStall) {
+    this.onStall = onStall;
     watchdog = new Watchdog(limits, foundation::deliveries, carriers::crew);
   }
 
@@ -211,10 +217,10 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
       Supplier<Carriers.Rest> work = () -> carriers.drive(first, horizon);
       return userActors.isEmpty() ? watchdog.run(work) : watchdog.runApart(work);
     } catch (Watchdog.Stall stall) {
-      String line = describe(stall);
-      stalled = new MachineFailure(line, new PolicyFailure(line, stall));
+      stalled = MachineFailure.ofUserClass(describe(stall), stall);
       RuntimeRegistry.remove(id);
       carriers.fail(stalled); // The run must not continue if the call returns after all.
+      onStall.accept(stall);
       throw stalled;
     }
   }

@@ -2,9 +2,12 @@ package io.faultline.app.console;
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.OwnClasses;
+import io.faultline.config.StuckCalls;
 import java.io.File;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -18,6 +21,7 @@ public final class ClassPathOption {
 
   private static final String SHORT = "-cp";
   private static final String LONG = "--class-path";
+  private static final Map<String, String> LONG_LIVED = Map.of("node", "node", "serve", "server");
 
   /** The environment variable that applies without the option. */
   public static final String VARIABLE = "FAULTLINE_CLASSPATH";
@@ -45,6 +49,17 @@ public final class ClassPathOption {
     String option = isShort ? SHORT : LONG;
     OwnClasses.use(typed(command).isPresent() ? option : VARIABLE, inUse(command).orElse(""));
     Thread.currentThread().setContextClassLoader(OwnClasses.loader());
+    StuckCalls.reportTo(call -> askForRestart(command, call));
+  }
+
+  /** Any other command ends a stuck thread by ending itself. */
+  private static void askForRestart(ParseResult command, String call) {
+    String process = LONG_LIVED.get(command.commandSpec().name());
+    if (process != null) {
+      PrintWriter err = command.commandSpec().commandLine().getErr();
+      err.println("faultline: " + call + ". The " + process + " needs a restart to end it.");
+      err.flush();
+    }
   }
 
   /** The user's class path: from the option, before and after the command, or the environment. */

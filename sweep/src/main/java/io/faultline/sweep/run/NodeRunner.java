@@ -1,7 +1,9 @@
 package io.faultline.sweep.run;
 
+import io.faultline.config.StuckCalls;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.sweep.Maker;
+import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.RunOrder;
 import io.faultline.sweep.SweepPlan;
@@ -19,6 +21,9 @@ public final class NodeRunner implements PointRunner {
   private static final String OPTION =
       "; with --key and --accept-files, a node fetches it from the submitter";
 
+  private static final String RESTART =
+      ". The node needs a restart, because the stuck thread keeps running there";
+
   private final PointRunner emulation;
   private final Map<String, Integer> finished = new LinkedHashMap<>();
   private long finishedAt;
@@ -35,7 +40,18 @@ public final class NodeRunner implements PointRunner {
       finished.merge(plan.name(), 1, Integer::sum);
       finishedAt = System.nanoTime();
     }
-    return outcome;
+    return withAdvice(outcome);
+  }
+
+  /** A node outlives the sweep, so the submitter must learn of a thread that is left behind. */
+  private static Outcome withAdvice(Outcome outcome) {
+    PointRow row = outcome.row();
+    if (!StuckCalls.explain(row.error())) {
+      return outcome;
+    }
+    return new Outcome(
+        PointRow.failed(row.point(), row.kernel(), row.experiment(), row.error() + RESTART),
+        outcome.mayRetry());
   }
 
   /**
