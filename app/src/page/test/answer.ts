@@ -35,10 +35,9 @@ test("asking for advice on a capture leads to its run, which has the commands", 
   await link({ view: "advise", "q.source": source });
   await page.locator(".answer h2", { hasText: "is capped" }).waitFor();
   await finished();
-  assert.deepEqual(await page.locator(".capture .command").allTextContents(), [
-    "sysctl -w vm.page-cluster=3",
-    "sysctl -w vm.page-cluster=0",
-  ]);
+  const [apply, undo] = await page.locator(".capture .command").allTextContents();
+  assert.match(`${apply}`, /\nneed_no_small_cgroup \d+\nsysctl -w vm.page-cluster=3\n/);
+  assert.match(`${undo}`, /\nsysctl -w vm.page-cluster=0\n/);
   await page.getByText("Threads and tried settings").click();
   await page.locator(".capture table", { hasText: "vm.page-cluster=5" }).waitFor();
   await inspect("capture-advice");
