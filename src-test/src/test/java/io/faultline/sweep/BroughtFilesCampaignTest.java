@@ -152,7 +152,7 @@ class BroughtFilesCampaignTest {
       Files.writeString(home.resolve("Mine.java"), HEURISTIC.formatted(8));
       assertRefused(
           hosts.start(SUBMITTER, SWEEP + "first" + FROM + KEY),
-          "add --fresh to replace the results in " + home.resolve("first"));
+          home.resolve("first") + " already has a different sweep");
       Program second = hosts.start(SUBMITTER, SWEEP + "second" + FROM + KEY);
       assertEqualsLocalSweep(hosts, second, "second");
       assertThat(

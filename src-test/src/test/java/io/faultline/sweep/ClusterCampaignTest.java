@@ -190,8 +190,7 @@ class ClusterCampaignTest {
       Program changed = nodes.submit(new SmallSweep(128, 30).file(directory), out);
 
       assertThat(changed.exitCode()).as(changed.said()).isEqualTo(2);
-      assertThat(changed.said())
-          .contains("already has the results of a different sweep", "--fresh");
+      assertThat(changed.said()).contains("already has a different sweep", "--fresh");
       grown.assertUndisturbedResults(out);
     }
   }

@@ -121,14 +121,17 @@ class DispatchTest {
   }
 
   @Test
-  void discardedPointsAreGivenOutAgainButNotThoseInProgress() {
-    Dispatch dispatch = new Dispatch(new RunOrder(List.of(2), 2, 1), done(0, 3));
-    assertThat(give(dispatch, "a")).containsExactly(2);
+  void aLonePointWaitsForAnEmptyNodeAndKeepsItToItself() {
+    Dispatch dispatch = new Dispatch(RunOrder.ascending(4), done());
+    assertThat(give(dispatch, "a/1")).containsExactly(0);
+    dispatch.lost(3, 1, true);
 
-    dispatch.reopen(done(0, 3));
-
-    assertThat(IntStream.range(0, 4).mapToObj(i -> give(dispatch, "w")).flatMap(List::stream))
-        .containsExactly(0, 1, 3);
+    assertThat(give(dispatch, "a/2")).isEmpty();
+    assertThat(give(dispatch, "b/1")).containsExactly(3);
+    assertThat(give(dispatch, "b/2")).isEmpty();
+    assertThat(give(dispatch, "a/2")).containsExactly(1);
+    dispatch.takeBack("b/1");
+    assertThat(give(dispatch, "b/2")).containsExactly(2);
   }
 
   @Test

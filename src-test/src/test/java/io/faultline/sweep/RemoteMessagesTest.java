@@ -95,6 +95,8 @@ class RemoteMessagesTest {
         .filter(type -> SweepEvent.class.isAssignableFrom(type) || type.equals(SweepSnapshot.class))
         .filter(type -> !type.equals(SweepEvent.PointsDone.class)) // these came later
         .filter(type -> !type.equals(SweepEvent.SweepGrown.class))
+        .filter(type -> !type.equals(SweepEvent.RunsBegun.class))
+        .filter(type -> !type.equals(SweepEvent.RunsLost.class))
         .filter(type -> !type.equals(SweepEvent.OldRunsDiscarded.class));
   }
 

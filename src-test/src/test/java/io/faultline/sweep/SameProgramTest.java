@@ -130,7 +130,7 @@ class SameProgramTest {
   private static String answer(ActorSystem stranger, SweepSystem node, String key)
       throws Exception {
     Config asked =
-        ConfigFactory.parseMap(Map.of(SameProgram.MESSAGES, 9, key, "1.0"))
+        ConfigFactory.parseMap(Map.of(SameProgram.MESSAGES, 10, key, "1.0"))
             .withFallback(program("1.0", "s"))
             .withFallback(
                 stranger.settings().config().withOnlyPath("akka.cluster.downing-provider-class"))

@@ -4,6 +4,7 @@ import static io.faultline.sweep.TestNode.plan;
 import static io.faultline.sweep.TestNode.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.Done;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
@@ -13,20 +14,28 @@ import io.faultline.sweep.SweepStatus.Departure;
 import io.faultline.sweep.SweepStatus.Node;
 import io.faultline.sweep.SweepStatus.Phase;
 import io.faultline.sweep.SweepStatus.State;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A coordinator whose neighbours are probes and whose journal is in memory. */
 class SweepCoordinatorTest {
 
   private static final Maker MAKER = new Maker(7, "1.0", "b");
+  private static final Maker OLD = new Maker(7, "1.0", "a");
   private static final Build BUILD = new Build(7, "b");
 
   private static final ActorTestKit KIT = ActorTestKit.create("faultline", TestNode.config());
@@ -36,6 +45,8 @@ class SweepCoordinatorTest {
   private final Map<String, TestProbe<WorkerMessage>> workers = new HashMap<>();
   private TestProbe<SweepMessage.Written> written;
   private ActorRef<SweepMessage> coordinator;
+  private Maker maker = MAKER;
+  private IntPredicate hasClass = point -> false;
 
   @BeforeEach
   void start() {
@@ -59,9 +70,30 @@ class SweepCoordinatorTest {
 
   private ActorRef<SweepMessage> spawn() {
     ActorRef<RowReader.Message> rows = KIT.spawn(RowReader.create(TestNode.READ_JOURNAL));
-    return KIT.spawn(
-        SweepCoordinator.create(
-            desk.getRef(), rows, MAKER, plan -> RunOrder.ascending(plan.points())));
+    Maker own = maker;
+    PointRunner runner =
+        new PointRunner() {
+          @Override
+          public Outcome run(SweepPlan plan, int point) {
+            throw new AssertionError("a coordinator runs nothing");
+          }
+
+          @Override
+          public Maker maker() {
+            return own;
+          }
+
+          @Override
+          public IntFunction<List<String>> classes(SweepPlan plan) {
+            return point -> hasClass.test(point) ? List.of("Mine") : List.of();
+          }
+        };
+    return KIT.spawn(SweepCoordinator.create(desk.getRef(), rows, runner));
+  }
+
+  private void restartAs(Maker program) {
+    maker = program;
+    failOver();
   }
 
   /** Another coordinator after the first has died, with the same journal. */
@@ -126,7 +158,8 @@ class SweepCoordinatorTest {
     report("w", 1, plan);
     for (int point = 0; point < 2; point++) {
       assertThat(work("w"))
-          .isEqualTo(new WorkerMessage.Work(point + 1, plan.withoutText(), 1, List.of(point)));
+          .isEqualTo(
+              new WorkerMessage.Work(point + 1, plan.withoutText(), 1, List.of(point), MAKER));
       report("w", point + 2, plan, result(point, "w"));
     }
     assertThat(work("w").points()).isEmpty();
@@ -140,34 +173,35 @@ class SweepCoordinatorTest {
   }
 
   @Test
-  void onlyTheRunsOfOtherModelsAreRepeatedAlsoAfterAFailover() {
-    SweepPlan plan = plan("s", 3);
+  void aSweepOfAnotherBuildGetsNoWorkUntilItsRunsAreRepeatedAlsoAfterAFailover() {
+    SweepPlan plan = plan("s", 2);
+    restartAs(OLD);
     submit(plan, false, false);
-    PointRow failed = PointRow.failed(0, "", "", "old error");
-    report(
-        "w",
-        1,
-        plan,
-        new PointResult(failed, new PointRun("w", 1, 0, 0, Maker.UNKNOWN), false),
-        result(1, "w"),
-        new PointResult(row(2), new PointRun("w", 1, 0, 0, new Maker(6, "0.9", null)), false));
-    assertThat(status().models())
-        .extracting(ModelCounts.Model::results)
-        .containsExactly(null, 6, 7);
+    report("w", 1, plan, old(PointRow.failed(0, "", "", "old error")));
+    restartAs(MAKER);
+
+    report("a", 1, plan);
+    assertThat(status().running()).isZero();
+    assertThat(status().unfit().get(0).reason()).contains("another build", "--repeat-old");
+    assertThat(find("s")).isEqualTo(new StoredPlan(plan, List.of("a", "b"), 1, MAKER));
 
     coordinator.tell(new SweepMessage.RepeatOld(plan.id(), BUILD, submitter.getRef()));
-    assertThat(submitter.receiveMessage()).isEqualTo(new SubmitReply.Accepted(1, "", 2));
+    assertThat(submitter.receiveMessage()).isEqualTo(new SubmitReply.Accepted(0, "", 1));
+    assertThat(work("a").points()).containsExactly(0);
     failOver();
 
-    assertThat(List.of(given(plan, "a"), given(plan, "b"))).containsExactly(0, 2);
+    report("w", 2, plan, old(row(1))); // It was running all the while.
     report("a", 2, plan, result(0, "a"));
-    report("b", 2, plan, result(2, "b"));
+    assertThat(status().done()).isOne();
+    report("b", 1, plan, result(1, "b"));
     assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
     assertThat(status().failed()).isZero();
-    assertThat(status().models()).containsExactly(new ModelCounts.Model(7, 3, Map.of("b", 3)));
-    assertThat(rows(plan, 0).entries())
-        .extracting(entry -> entry.row().point())
-        .containsExactly(1, 0, 2);
+    assertThat(status().models()).containsExactly(new ModelCounts.Model(7, 2, Map.of("b", 2)));
+    assertThat(rows(plan, 0).entries()).extracting(entry -> entry.run().build()).containsOnly("b");
+  }
+
+  private static PointResult old(PointRow row) {
+    return new PointResult(row, new PointRun("w", 1, 0, 0, OLD), false);
   }
 
   @Test
@@ -179,7 +213,7 @@ class SweepCoordinatorTest {
     SweepState restored = SweepState.of(state.snapshot());
 
     assertThat(restored.models()).isEqualTo(state.models()).hasSize(2);
-    assertThat(restored.doneByOthers(BUILD).stream()).containsExactly(0);
+    assertThat(restored.doneByOthers(BUILD)).isOne();
   }
 
   @Test
@@ -199,7 +233,8 @@ class SweepCoordinatorTest {
     assertThat(status().unfit()).containsExactly(new SweepStatus.Unfit("host:2551", "no class"));
     assertThat(status().workers()).isZero();
     report("w", 1, plan);
-    assertThat(work("w")).isEqualTo(new WorkerMessage.Work(1, plan.withoutText(), 1, List.of(0)));
+    assertThat(work("w"))
+        .isEqualTo(new WorkerMessage.Work(1, plan.withoutText(), 1, List.of(0), MAKER));
     report("w", 2, plan, result(0, "w"));
     SweepPlan next = plan("next", 2);
     submit(next, false, false);
@@ -215,7 +250,7 @@ class SweepCoordinatorTest {
 
     submit(plan, false, false);
 
-    assertThat(work("w")).isEqualTo(new WorkerMessage.Work(1, plan, 1, List.of(0)));
+    assertThat(work("w")).isEqualTo(new WorkerMessage.Work(1, plan, 1, List.of(0), MAKER));
     assertThat(status().workers()).isEqualTo(1);
   }
 
@@ -238,16 +273,17 @@ class SweepCoordinatorTest {
   @Test
   void resultsWhoseAnswerWasLostAreRecordedOnceAlsoAfterAFailover() {
     SweepPlan plan = plan("s", 3);
+    String name = "a:1/1@" + KIT.system().startTime(); // Its process outlives the coordinator.
     submit(plan, false, false);
-    given(plan, "w");
-    report("w", 2, plan, result(0, "w"), result(1, "w"));
-    WorkerMessage.Work lost = work("w");
+    given(plan, name);
+    report(name, 2, plan, result(0, name), result(1, name));
+    WorkerMessage.Work lost = work(name);
 
-    report("w", 2, plan, result(0, "w"), result(1, "w"));
-    assertThat(work("w")).isEqualTo(lost);
+    report(name, 2, plan, result(0, name), result(1, name));
+    assertThat(work(name)).isEqualTo(lost);
     failOver();
-    report("w", 2, plan, result(0, "w"), result(1, "w"));
-    assertThat(work("w")).isEqualTo(lost);
+    report(name, 2, plan, result(0, name), result(1, name));
+    assertThat(work(name)).isEqualTo(lost);
 
     assertThat(status().done()).isEqualTo(2);
     assertThat(status().dropped()).isZero();
@@ -325,7 +361,8 @@ class SweepCoordinatorTest {
     report("w", 1, plan);
     for (int attempt = 1; attempt <= PointRunner.MOST_ATTEMPTS; attempt++) {
       assertThat(work("w"))
-          .isEqualTo(new WorkerMessage.Work(attempt, plan.withoutText(), attempt, List.of(0)));
+          .isEqualTo(
+              new WorkerMessage.Work(attempt, plan.withoutText(), attempt, List.of(0), MAKER));
       assertThat(status().done()).isZero();
       report("w", attempt + 1, plan, result(failed, "w", true));
     }
@@ -443,15 +480,15 @@ class SweepCoordinatorTest {
   @Test
   void aSweepOfAnotherVersionIsFoundByItsNameAndGoneOnWith() {
     SweepPlan begun = plan("s", 2);
-    assertThat(find("s")).isEqualTo(new StoredPlan(null));
+    assertThat(find("s").plan()).isNull();
     submit(begun, false, true);
     given(begun, "w");
     report("w", 2, begun, result(0, "w"));
     work("w");
     failOver();
 
-    assertThat(find("s")).isEqualTo(new StoredPlan(begun));
-    assertThat(find("t")).isEqualTo(new StoredPlan(null));
+    assertThat(find("s").plan()).isEqualTo(begun);
+    assertThat(find("t").plan()).isNull();
     SweepPlan same = new SweepPlan(begun.id(), "s", "2.0", 2, begun.text());
     assertThat(submit(same, false, true)).isEqualTo(new SubmitReply.Accepted(1, "", 0));
   }
@@ -561,10 +598,15 @@ class SweepCoordinatorTest {
   }
 
   private SubmitReply grow(SweepPlan from, SweepPlan to, boolean repeatOld, Integer... places) {
+    return growWithout(0, from, to, repeatOld, places);
+  }
+
+  private SubmitReply growWithout(
+      int failed, SweepPlan from, SweepPlan to, boolean repeatOld, Integer... places) {
     Renumbering numbers =
         new Renumbering(List.of(new Renumbering.Dimension(to.points(), List.of(places))));
     coordinator.tell(
-        new SweepMessage.Grow(from.id(), to, numbers, BUILD, repeatOld, submitter.getRef()));
+        new SweepMessage.Grow(from.id(), to, numbers, failed, repeatOld, submitter.getRef()));
     return submitter.receiveMessage();
   }
 
@@ -614,18 +656,41 @@ class SweepCoordinatorTest {
   }
 
   @Test
-  void aSweepOfAnotherModelGrowsOnlyIfItsOldRunsAreRepeated() {
+  void aSweepOfAnotherBuildGrowsOnlyIfItsOldRunsAreRepeated() {
     SweepPlan plan = plan("s", 2);
-    PointRun old = new PointRun("w", 1, 0, 0, new Maker(6, "0.9", null));
+    restartAs(OLD);
     submit(plan, false, true);
-    report("w", 1, plan, new PointResult(row(0), old, false), result(1, "w"));
+    report("w", 1, plan, old(row(0)), old(row(1)));
+    restartAs(MAKER);
 
-    assertThat(grow(plan, plan("t", 3), false, 1, 2))
-        .isEqualTo(
-            new SubmitReply.Refused(
-                "another model made 1 of its runs, which --repeat-old would repeat"));
-    assertThat(grow(plan, plan("t", 3), true, 1, 2)).isEqualTo(new SubmitReply.Accepted(1, "", 1));
-    assertThat(origins(plan("t", 3))).containsExactly("2 hash-1");
+    assertThat(grow(plan, plan("t", 3), false, 1, 2)).isEqualTo(new SubmitReply.OfOtherBuild(2));
+    assertThat(grow(plan, plan("t", 3), true, 1, 2)).isEqualTo(new SubmitReply.Accepted(0, "", 2));
+    assertThat(origins(plan("t", 3))).isEmpty();
+  }
+
+  @Test
+  void failedRunsAreRemovedAlsoFromASweepOfAnotherBuildIfNoneIsAdded() {
+    SweepPlan plan = plan("s", 2);
+    restartAs(OLD);
+    submit(plan, false, true);
+    report("w", 1, plan, old(PointRow.failed(0, "", "", "typo")), old(row(1)));
+    restartAs(MAKER);
+
+    assertThat(growWithout(1, plan, plan("t", 1), false, Renumbering.GONE, 0))
+        .isEqualTo(new SubmitReply.Accepted(1, "", 0));
+
+    failOver();
+    assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
+    assertThat(status().failed()).isZero();
+    assertThat(origins(plan("t", 1))).containsExactly("0 hash-1");
+  }
+
+  @Test
+  void anUnfinishedSweepThatHasGrownIsFoundByItsEarlierId() {
+    submit(plan("s", 1), false, true);
+    grow(plan("s", 1), plan("t", 2), false, 0);
+
+    assertThat(find(plan("s", 1).id()).plan()).isEqualTo(plan("t", 2));
   }
 
   @Test
@@ -656,5 +721,139 @@ class SweepCoordinatorTest {
     grow(plan, plan("t", 2), false, 0);
 
     assertThat(submit(plan, true, true)).isEqualTo(new SubmitReply.Accepted(0, "t", 1));
+  }
+
+  /**
+   * Restarts the coordinator's node until the sweep is complete, and returns how often it ended. A
+   * fatal run ends the node before any run beside it is done.
+   */
+  private int crashesUntilComplete(SweepPlan plan, int cores, IntPredicate fatal) {
+    for (int start = 0; start < 10; start++) {
+      Map<String, WorkerMessage.Work> running = new LinkedHashMap<>();
+      List<String> names = new ArrayList<>();
+      for (int core = 1; core <= cores; core++) {
+        names.add("a:1/" + core + "@" + start);
+        report(names.get(core - 1), 1, plan);
+      }
+      while (status().phase() != Phase.COMPLETE) {
+        List<String> waiting = roll("a:1").waiting();
+        for (String name : names) {
+          while (!waiting.contains(name) && !running.containsKey(name)) {
+            WorkerMessage.Work work = work(name);
+            if (!work.points().isEmpty()) {
+              running.put(name, work);
+            }
+          }
+        }
+        if (running.values().stream().anyMatch(work -> fatal.test(work.points().get(0)))) {
+          break;
+        }
+        for (String name : running.keySet().stream().limit(1).toList()) {
+          WorkerMessage.Work work = Objects.requireNonNull(running.remove(name));
+          report(name, work.number() + 1, plan, result(work.points().get(0), name));
+        }
+      }
+      if (status().phase() == Phase.COMPLETE) {
+        return start;
+      }
+      failOver();
+    }
+    throw new AssertionError("the node does not stay up");
+  }
+
+  private List<Integer> failedPoints(SweepPlan plan) {
+    return rows(plan, 0).entries().stream()
+        .filter(entry -> entry.row().failed())
+        .map(entry -> entry.row().point())
+        .sorted()
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRunThatEndsTheCoordinatorsNodeFailsAfterThreeStartsAndNoRunBesideIt(boolean withClass) {
+    hasClass = point -> withClass;
+    failOver();
+    SweepPlan plan = plan("s", 8);
+    submit(plan, false, false);
+
+    assertThat(crashesUntilComplete(plan, 3, point -> point == 1)).isEqualTo(3);
+
+    assertThat(failedPoints(plan)).containsExactly(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void aClassThatEndsTheNodeInEveryRunCostsThreeStartsAndNoOtherRun(int cores) {
+    hasClass = point -> point % 2 == 1;
+    failOver();
+    SweepPlan plan = plan("s", 12);
+    submit(plan, false, false);
+
+    assertThat(crashesUntilComplete(plan, cores, hasClass)).isEqualTo(3);
+
+    assertThat(failedPoints(plan)).containsExactly(1, 3, 5, 7, 9, 11);
+    assertThat(rows(plan, 0).entries())
+        .anySatisfy(entry -> assertThat(entry.row().error()).contains("class Mine"));
+  }
+
+  @Test
+  void theBarredRunsOfALargeSweepAllFail() {
+    hasClass = point -> true;
+    failOver();
+    submit(plan("s", 2500), false, false);
+
+    assertThat(crashesUntilComplete(plan("s", 2500), 2, hasClass)).isEqualTo(3);
+
+    assertThat(status().failed()).isEqualTo(2500);
+  }
+
+  @Test
+  void neitherAnOrderlyStopNorAKilledLocalSweepCostsAnAttempt() {
+    SweepPlan plan = plan("s", 1);
+    submit(plan, false, false);
+    TestProbe<Done> stopped = KIT.createTestProbe();
+    for (int start = 0; start <= PointRunner.MOST_ATTEMPTS; start++) {
+      assertThat(given(plan, "local/1@" + start)).isZero();
+      failOver();
+      assertThat(given(plan, "a:1/1@" + start)).isZero();
+      coordinator.tell(new SweepMessage.Stopping(stopped.getRef()));
+      stopped.receiveMessage();
+      failOver();
+      assertThat(given(plan, "b:1/1@" + start)).isZero();
+      coordinator.tell(new SweepMessage.NodeNews("b:1", SweepMessage.NodeNews.Kind.LEAVING));
+      coordinator.tell(new SweepMessage.WorkerLost("b:1/1@" + start));
+    }
+
+    report("w", 1, plan);
+    assertThat(work("w").attempt()).isOne();
+  }
+
+  @Test
+  void theRunOfALostNodeIsNotGivenToNodesThatAreAboutToBeLost() {
+    SweepPlan plan = plan("s", 1);
+    submit(plan, false, false);
+    given(plan, "a:1/1@5");
+    List.of("b:1/1@5", "c:1/1@5", "d:1/1@5").forEach(name -> report(name, 1, plan));
+    coordinator.tell(new SweepMessage.NodeNews("b:1", SweepMessage.NodeNews.Kind.UNREACHABLE));
+    coordinator.tell(new SweepMessage.NodeNews("c:1", SweepMessage.NodeNews.Kind.REMOVED));
+
+    coordinator.tell(new SweepMessage.WorkerLost("a:1/1@5"));
+
+    assertThat(work("d:1/1@5").attempt()).isEqualTo(2);
+  }
+
+  @Test
+  void aSnapshotKeepsTheLossesAndWhatWasBegun() {
+    SweepState state = new SweepState().apply(new SweepEvent.SweepSubmitted(plan("s", 3)));
+    state.apply(new SweepEvent.RunsLost(List.of(0, 1), List.of()));
+    state.apply(new SweepEvent.RunsLost(List.of(1), List.of(List.of("Mine"))));
+    state.apply(new SweepEvent.RunsBegun("5", List.of(1, 2)));
+
+    Losses restored = SweepState.of(state.snapshot()).losses();
+
+    assertThat(IntStream.range(0, 3).map(restored::of)).containsExactly(1, 2, 0);
+    assertThat(restored.barred()).containsExactly(List.of("Mine"));
+    assertThat(restored.begun()).isEqualTo(new SweepEvent.RunsBegun("5", List.of(1, 2)));
   }
 }

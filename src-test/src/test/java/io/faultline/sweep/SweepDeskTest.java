@@ -154,7 +154,7 @@ class SweepDeskTest {
     submit(desk, plan("s", 4));
     journal.failNextPersisted(
         SweepCoordinator.PERSISTENCE_ID.id(), new IOException("No space left on device"));
-    spawnWorker(desk, "w");
+    spawnWorker(desk, "local/1");
 
     kit.createTestProbe()
         .awaitAssert(
@@ -198,7 +198,7 @@ class SweepDeskTest {
     ActorRef<SweepMessage> desk = desk();
     submit(desk, plan("s", 4));
     journal.failNextPersisted(SweepCoordinator.PERSISTENCE_ID.id());
-    spawnWorker(desk, "w");
+    spawnWorker(desk, "local/1");
 
     awaitCompletion(desk);
 

@@ -60,7 +60,7 @@ class SweepWorkerTest {
   }
 
   private void give(int number, Integer... points) {
-    worker.tell(new WorkerMessage.Work(number, plan, 2, List.of(points)));
+    worker.tell(new WorkerMessage.Work(number, plan, 2, List.of(points), Maker.UNKNOWN));
   }
 
   /** Lets the points run that it was given. */
@@ -114,7 +114,7 @@ class SweepWorkerTest {
     time.timePasses(PATIENCE);
     assertThat(report(2)).isEqualTo(report);
 
-    worker.tell(new WorkerMessage.Work(2, plan.withoutText(), 1, List.of(0)));
+    worker.tell(new WorkerMessage.Work(2, plan.withoutText(), 1, List.of(0), Maker.UNKNOWN));
     run();
     assertThat(report(3).results()).hasSize(1);
   }
@@ -197,5 +197,16 @@ class SweepWorkerTest {
     run();
 
     assertThat(report(2).results()).extracting(result -> result.row().point()).containsExactly(0);
+  }
+
+  @Test
+  void aWorkerDeclinesTheWorkOfACoordinatorOfAnotherBuild() {
+    report(1);
+    worker.tell(new WorkerMessage.Work(1, plan, 1, List.of(0), new Maker(7, "1.0", "b")));
+    run();
+
+    SweepMessage.Report report = report(2);
+    assertThat(report.results()).isEmpty();
+    assertThat(report.unfit()).contains("another build");
   }
 }

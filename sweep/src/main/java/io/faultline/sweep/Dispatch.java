@@ -6,10 +6,14 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 /**
  * Which points of a sweep have been given to whom, since this coordinator began. Not persisted: a
@@ -18,6 +22,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Points are given one at a time, unless workers have to queue for them: the longer the queue,
  * the more each is given, but no more than it runs in a moment, and no more than its share of what
  * is left.
+ *
+ * <p>A point that may have ended a node is given only to a node that has no other. While such a
+ * point waits, the nodes get nothing else, so that one of them becomes free.
  */
 final class Dispatch {
 
@@ -39,6 +46,20 @@ final class Dispatch {
   private final Deque<Integer> again = new ArrayDeque<>();
   private final Map<Integer, Integer> attempts = new HashMap<>();
   private final Map<String, Given> given = new HashMap<>();
+
+  /** The points that are run alone on a node. */
+  private final Set<Integer> lone = new HashSet<>();
+
+  /** Those of them that come before all other points, and those that come after. */
+  private final Set<Integer> first = new LinkedHashSet<>();
+
+  private final Set<Integer> last = new LinkedHashSet<>();
+
+  /** How many workers of each node have points, if any has. */
+  private final Map<String, Integer> busy = new HashMap<>();
+
+  /** The nodes that have a lone point. */
+  private final Set<String> reserved = new HashSet<>();
 
   /** How many points are not taken. All of them are at this position of the order or behind it. */
   private int untaken;
@@ -72,10 +93,36 @@ final class Dispatch {
    * @param report number of its report
    * @param queue how many workers asked for points at the same time
    * @param workers how many there are, at least 1
-   * @return empty if there is nothing left to give out
+   * @return empty if there is nothing for its node
    */
   Optional<Given> give(String worker, int report, int queue, int workers) {
+    String node = SweepWorker.nodeOf(worker);
     List<Integer> chosen = new ArrayList<>();
+    if (first.isEmpty() && !reserved.contains(node)) {
+      choose(chosen, queue, workers);
+    }
+    Set<Integer> waiting = first.isEmpty() ? last : first;
+    if (chosen.isEmpty() && !waiting.isEmpty() && !busy.containsKey(node)) {
+      chosen.add(waiting.iterator().next());
+      waiting.remove(chosen.get(0));
+      reserved.add(node);
+    }
+    if (chosen.isEmpty()) {
+      return Optional.empty();
+    }
+    Given news = new Given(report, attempts(chosen.get(0)) + 1, List.copyOf(chosen));
+    if (given.put(worker, news) == null) {
+      busy.merge(node, 1, Integer::sum);
+    }
+    return Optional.of(news);
+  }
+
+  /** Whether some worker might be given a point. */
+  boolean hasPoints() {
+    return untaken > 0 || !again.isEmpty() || !first.isEmpty() || !last.isEmpty();
+  }
+
+  private void choose(List<Integer> chosen, int queue, int workers) {
     while (chosen.isEmpty() && !again.isEmpty()) {
       int repeated = again.remove();
       if (!done.get(repeated)) {
@@ -93,12 +140,6 @@ final class Dispatch {
         }
       }
     }
-    if (chosen.isEmpty()) {
-      return Optional.empty();
-    }
-    Given news = new Given(report, attempts(chosen.get(0)) + 1, List.copyOf(chosen));
-    given.put(worker, news);
-    return Optional.of(news);
   }
 
   private boolean take(int point) {
@@ -127,7 +168,13 @@ final class Dispatch {
    */
   List<Integer> takeBack(String worker) {
     Given taken = given.remove(worker);
-    return taken == null ? List.of() : taken.points();
+    if (taken == null) {
+      return List.of();
+    }
+    String node = SweepWorker.nodeOf(worker);
+    busy.computeIfPresent(node, (same, count) -> count == 1 ? null : count - 1);
+    reserved.remove(node);
+    return taken.points();
   }
 
   /** A worker leaves some of its points to others. */
@@ -137,7 +184,7 @@ final class Dispatch {
       List<Integer> kept = new ArrayList<>(before.points());
       for (int point : left) {
         if (kept.remove((Integer) point)) {
-          again.add(point);
+          repeat(point, false);
         }
       }
       given.put(worker, new Given(before.report(), before.attempt(), List.copyOf(kept)));
@@ -153,15 +200,38 @@ final class Dispatch {
     if (begun) {
       attempts.merge(point, 1, Integer::sum);
     }
-    again.add(point);
+    if (!done.get(point)) {
+      (lone.contains(point) ? first : again).add(point);
+    }
   }
 
-  /** Points that were done have to be run again. */
-  void reopen(BitSet discarded) {
-    done.andNot(discarded);
-    taken.andNot(discarded);
-    untaken = order.size() - taken.cardinality();
-    next = 0;
+  /**
+   * Has a point run once more, after so many losses of its node.
+   *
+   * @param alone whether its node must have no other point
+   */
+  void lost(int point, int losses, boolean alone) {
+    take(point);
+    attempts.merge(point, losses, Math::max);
+    again.remove(point);
+    first.remove(point);
+    last.remove(point);
+    if (alone) {
+      lone.add(point);
+    }
+    repeat(point, false);
+  }
+
+  /** A lone point waits until it is recalled, or no other is left. */
+  void postpone(int point) {
+    if (first.remove(point)) {
+      last.add(point);
+    }
+  }
+
+  void recall(IntPredicate which) {
+    last.stream().filter(which::test).forEach(first::add);
+    last.removeIf(first::contains);
   }
 
   /** A point is done. */
@@ -169,6 +239,9 @@ final class Dispatch {
     take(point);
     done.set(point);
     attempts.remove(point);
+    lone.remove(point);
+    first.remove(point);
+    last.remove(point);
   }
 
   /** Learns how long points take. */

@@ -50,8 +50,13 @@ final class Entries {
 
   /** Notes that a result came late. */
   void drop(int point, PointRun run) {
+    note(new ResultDropped(point, run));
+  }
+
+  /** Notes an event that has no row. */
+  void note(SweepEvent event) {
     endEvent();
-    events.add(new ResultDropped(point, run));
+    events.add(event);
   }
 
   private void endEvent() {

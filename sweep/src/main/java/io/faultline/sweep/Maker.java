@@ -11,4 +11,9 @@ import org.jspecify.annotations.Nullable;
 public record Maker(@Nullable Integer results, @Nullable String version, @Nullable String build) {
 
   static final Maker UNKNOWN = new Maker(null, null, null);
+
+  /** Whether it is a release that added runs to those of another build. */
+  public boolean mixedBuilds() {
+    return version == null || version.matches("0\\.[0-6]\\..*");
+  }
 }

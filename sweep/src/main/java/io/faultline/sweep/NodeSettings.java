@@ -49,7 +49,7 @@ public record NodeSettings(
   static final String RESOURCE = "io/faultline/sweep/cluster.conf";
 
   /** Goes up when messages between nodes change. */
-  private static final int MESSAGES = 9;
+  private static final int MESSAGES = 10;
 
   /** Copies the list. */
   public NodeSettings {

@@ -31,7 +31,7 @@ public record PointRow(
     return new PointRow(point, kernel, experiment, eventHash, error, names, figures);
   }
 
-  PointRow numbered(int number) {
+  public PointRow numbered(int number) {
     return new PointRow(number, kernel, experiment, eventHash, error, metrics, figures);
   }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * How a point was run, and by which program.
  *
  * @param worker who ran it: host, port and number of the worker
- * @param attempt 1 for the first time that a coordinator gave it out
+ * @param attempt 1 for the first time that it was begun; 0 if it was given up before that
  * @param endedAtMillis when it ended, in milliseconds since 1970 by the clock of that host
  * @param wallNanos how long it took
  * @param results the number of its model; releases up to 0.3.0 stored none
@@ -59,6 +59,10 @@ public record PointRun(
   /** Whether it states that this build made it. */
   public boolean states(Build maker) {
     return results != null && maker.equals(new Build(results, build));
+  }
+
+  public Maker maker() {
+    return new Maker(results, version, build);
   }
 
   /** Whether its release could use a jar or a trace that had been replaced since the start. */

@@ -1,8 +1,10 @@
 package io.faultline.sweep;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 
 /** Runs the points of sweeps; called by several threads at once. */
 @FunctionalInterface
@@ -30,6 +32,14 @@ public interface PointRunner {
   /** The order in which to begin the points of a sweep. It needs none of the sweep's files. */
   default RunOrder order(SweepPlan plan) {
     return RunOrder.ascending(plan.points());
+  }
+
+  /**
+   * Gives the names of the user classes of each point, to one thread. Points with equal lists run
+   * the same code. It needs none of the sweep's files.
+   */
+  default IntFunction<List<String>> classes(SweepPlan plan) {
+    return point -> List.of();
   }
 
   /** Why this process must not run the points of a sweep; empty if it may. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ final class Roster {
   private final Map<String, Node> nodes = new TreeMap<>();
   private final Set<String> leaving = new HashSet<>();
   private final Set<String> unreachable = new HashSet<>();
+  private final Set<String> removed = new HashSet<>();
   private boolean changed;
 
   private static final class Node {
@@ -78,6 +80,7 @@ final class Roster {
       Node node = nodes.computeIfAbsent(SweepWorker.nodeOf(worker), address -> new Node());
       node.lives.computeIfAbsent(SweepWorker.startOf(worker), start -> new Life()).workers++;
       changed |= node.workers++ == 0;
+      removed.remove(SweepWorker.nodeOf(worker));
     }
     return added;
   }
@@ -108,8 +111,22 @@ final class Roster {
     nodeOf(worker).ifPresent(node -> node.waiting.remove(worker));
   }
 
-  Optional<Report> longestIdle() {
-    return idle.isEmpty() ? Optional.empty() : Optional.of(idle.values().iterator().next());
+  /**
+   * The reports of the idle workers, the one that has waited longest first. It leaves out the nodes
+   * that are about to be lost, because each would cost a run an attempt.
+   */
+  Stream<Report> available() {
+    return idle.values().stream()
+        .filter(
+            report -> {
+              String node = SweepWorker.nodeOf(report.worker());
+              return !unreachable.contains(node) && !removed.contains(node);
+            });
+  }
+
+  /** Whether the node of a worker has said that it leaves. */
+  boolean isLeaving(String worker) {
+    return leaving.contains(SweepWorker.nodeOf(worker));
   }
 
   boolean isIdle(String worker) {
@@ -157,10 +174,17 @@ final class Roster {
       case UP -> {
         leaving.remove(address);
         unreachable.remove(address);
+        removed.remove(address);
       }
       case LEAVING -> leaving.add(address);
       case UNREACHABLE -> unreachable.add(address);
-      case REACHABLE, REMOVED -> unreachable.remove(address);
+      case REACHABLE -> unreachable.remove(address);
+      case REMOVED -> {
+        unreachable.remove(address);
+        if (nodes.containsKey(address)) {
+          removed.add(address);
+        }
+      }
       case OTHER -> {}
     }
   }

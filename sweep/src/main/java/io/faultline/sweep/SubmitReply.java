@@ -18,4 +18,7 @@ public sealed interface SubmitReply extends RemoteMessage {
    * @param reason in one or two lines
    */
   record Refused(String reason) implements SubmitReply {}
+
+  /** It is not, because another build has made so many of the runs that it would keep. */
+  record OfOtherBuild(int runs) implements SubmitReply {}
 }

@@ -1,8 +1,14 @@
 package io.faultline.sweep;
 
+import akka.Done;
+import akka.actor.Cancellable;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.PersistenceId;
@@ -10,12 +16,14 @@ import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.SnapshotAdapter;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
+import akka.persistence.typed.javadsl.EffectBuilder;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.faultline.sweep.Dispatch.Given;
 import io.faultline.sweep.SweepEvent.OldRunsDiscarded;
+import io.faultline.sweep.SweepEvent.RunsBegun;
 import io.faultline.sweep.SweepEvent.SweepGrown;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
 import io.faultline.sweep.SweepMessage.CallRoll;
@@ -29,19 +37,25 @@ import io.faultline.sweep.SweepMessage.RepeatOld;
 import io.faultline.sweep.SweepMessage.Report;
 import io.faultline.sweep.SweepMessage.Reports;
 import io.faultline.sweep.SweepMessage.StillRunning;
+import io.faultline.sweep.SweepMessage.Stopping;
 import io.faultline.sweep.SweepMessage.Submit;
 import io.faultline.sweep.SweepMessage.Survey;
 import io.faultline.sweep.SweepMessage.WorkerLost;
 import io.faultline.sweep.SweepMessage.Written;
+import io.faultline.sweep.SweepSnapshot.ModelPoints;
 import io.faultline.sweep.SweepSnapshot.Sweep;
 import io.faultline.sweep.SweepSnapshot.Tally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +69,12 @@ import org.slf4j.LoggerFactory;
  * <p>Results that come while others are written are written together, as one event. Its memory and
  * its snapshots have a bit a point. Events are never deleted, so a snapshot that cannot be read
  * costs time alone.
+ *
+ * <p>A run may end the process that it shares with this actor. The points of the workers in that
+ * process are therefore written before they are begun, in the same write as the results.
+ *
+ * <p>All runs of a sweep are made by one build. A sweep that has runs of another build than this
+ * actor's gets no work until those are discarded.
  *
  * <p>No worker's message makes it look at all workers. The list of nodes in its status is therefore
  * renewed only once a second, and when a node comes or goes.
@@ -74,18 +94,33 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private static final int SHOWN_ID = 12;
   private static final Duration SURVEY_EVERY = Duration.ofSeconds(1);
 
+  private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
+
   private final ActorContext<SweepMessage> context;
   private final ActorRef<SweepMessage> desk;
   private final ActorRef<RowReader.Message> rows;
 
-  /** It is recorded with a run that this coordinator gives up. */
-  private final Maker maker;
+  /** It runs nothing here, but knows the sweeps and this program. */
+  private final PointRunner runner;
 
-  private final Function<SweepPlan, RunOrder> order;
+  private final Maker maker;
   private final TimerScheduler<SweepMessage> timers;
   private final SweepStatus.Coordinator identity;
   private final Roster roster = new Roster();
   private final Throughput throughput = new Throughput();
+
+  /** The workers in this process, unless the sweep is local: nothing restarts that by itself. */
+  private final Set<String> own = new HashSet<>();
+
+  private final @Nullable Cancellable shutdownTask;
+
+  private boolean stopping;
+
+  /** What an earlier process was running when it ended, until that is counted. */
+  private List<Integer> orphans = List.of();
+
+  /** Null unless there is a sweep that may get work. */
+  private @Nullable Blame blame;
 
   private Dispatch dispatch = new Dispatch(RunOrder.ascending(0), new BitSet());
   private List<SweepStatus.Node> nodes = List.of();
@@ -96,11 +131,10 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
       TimerScheduler<SweepMessage> timers,
       ActorRef<SweepMessage> desk,
       ActorRef<RowReader.Message> rows,
-      Maker maker,
-      Function<SweepPlan, RunOrder> order) {
+      PointRunner runner) {
     super(PERSISTENCE_ID);
-    this.maker = maker;
-    this.order = order;
+    this.runner = runner;
+    this.maker = runner.maker();
     this.timers = timers;
     this.identity =
         new SweepStatus.Coordinator(ClusterNews.subscribe(context), System.currentTimeMillis());
@@ -108,6 +142,17 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
     this.context = context;
     this.desk = desk;
     this.rows = rows;
+    this.shutdownTask = identity.address().equals(SweepSystem.LOCAL) ? null : stopInOrder(context);
+  }
+
+  private static Cancellable stopInOrder(ActorContext<SweepMessage> context) {
+    ActorRef<SweepMessage> self = context.getSelf();
+    Scheduler scheduler = context.getSystem().scheduler();
+    return CoordinatedShutdown.get(context.getSystem())
+        .addCancellableTask(
+            CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+            "release-runs",
+            () -> AskPattern.ask(self, Stopping::new, LONGEST_STOP, scheduler));
   }
 
   /**
@@ -117,14 +162,10 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
    * @param rows reads the journal
    */
   static Behavior<SweepMessage> create(
-      ActorRef<SweepMessage> desk,
-      ActorRef<RowReader.Message> rows,
-      Maker maker,
-      Function<SweepPlan, RunOrder> order) {
+      ActorRef<SweepMessage> desk, ActorRef<RowReader.Message> rows, PointRunner runner) {
     return Behaviors.withTimers(
         timers ->
-            Behaviors.setup(
-                context -> new SweepCoordinator(context, timers, desk, rows, maker, order)));
+            Behaviors.setup(context -> new SweepCoordinator(context, timers, desk, rows, runner)));
   }
 
   @Override
@@ -173,6 +214,9 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
               }
               LOG.info("recovered from the journal: {}", status(state).countsOnly());
             })
+        .onSignal(
+            PostStop.instance(),
+            state -> Optional.ofNullable(shutdownTask).ifPresent(Cancellable::cancel))
         .build();
   }
 
@@ -186,6 +230,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         .onCommand(CallRoll.class, this::onCallRoll)
         .onCommand(NodeNews.class, this::onNodeNews)
         .onCommand(Survey.class, (state, tick) -> onSurvey(state))
+        .onCommand(Stopping.class, this::onStopping)
         .onCommand(Submit.class, this::onSubmit)
         .onCommand(Grow.class, this::onGrow)
         .onCommand(RepeatOld.class, this::onRepeatOld)
@@ -199,8 +244,32 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   }
 
   private Effect<SweepEvent, SweepState> onFindPlan(SweepState state, FindPlan find) {
-    find.replyTo().tell(new StoredPlan(state.latest(find.name()).orElse(null)));
+    Optional<Sweep> found = state.find(find.idOrName());
+    boolean unfinished = found.filter(sweep -> !sweep.complete()).isPresent();
+    List<String> builds =
+        Stream.concat(
+                found.flatMap(state::tally).stream()
+                    .flatMap(tally -> tally.models().stream())
+                    .map(ModelPoints::build),
+                Stream.ofNullable(unfinished ? maker.build() : null))
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    find.replyTo()
+        .tell(
+            new StoredPlan(
+                found.map(Sweep::plan).orElse(null), builds, unfinished ? old(state) : 0, maker));
     return Effect().none();
+  }
+
+  /** Empty for a program that does not state it. */
+  private Optional<Build> build() {
+    return Optional.ofNullable(maker.results()).map(results -> new Build(results, maker.build()));
+  }
+
+  /** How many runs of the current sweep another build has made. */
+  private int old(SweepState state) {
+    return build().map(state::doneByOthers).orElse(0);
   }
 
   private Effect<SweepEvent, SweepState> onSubmit(SweepState state, Submit submit) {
@@ -243,16 +312,17 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
 
   /** One write changes the plan and keeps the rows, so a kill leaves the old sweep or the new. */
   private Effect<SweepEvent, SweepState> onGrow(SweepState state, Grow grow) {
-    Optional<String> obstacle = obstacle(state, grow);
+    Optional<SubmitReply> obstacle = obstacle(state, grow);
     if (obstacle.isPresent()) {
-      grow.replyTo().tell(new SubmitReply.Refused(obstacle.get()));
+      grow.replyTo().tell(obstacle.get());
       return Effect().none();
     }
-    int before = state.donePoints(state.sweep(grow.from()).orElseThrow()).cardinality();
+    int before =
+        state.donePoints(state.sweep(grow.from()).orElseThrow()).cardinality() - grow.failed();
     List<SweepEvent> events = new ArrayList<>();
     events.add(new SweepGrown(grow.from(), grow.plan(), grow.numbers()));
     if (grow.repeatOld()) {
-      events.add(new OldRunsDiscarded(grow.own().results(), grow.own().id()));
+      build().ifPresent(kept -> events.add(new OldRunsDiscarded(kept.results(), kept.id())));
     }
     return Effect()
         .persist(events)
@@ -265,26 +335,29 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
             });
   }
 
-  private static Optional<String> obstacle(SweepState state, Grow grow) {
+  private Optional<SubmitReply> obstacle(SweepState state, Grow grow) {
     Optional<Sweep> earlier = state.sweep(grow.from());
     Optional<Tally> tally = earlier.flatMap(state::tally);
     if (tally.isEmpty() || !(state.runs(grow.from()) || state.current().orElseThrow().complete())) {
-      return Optional.of("another sweep has been submitted since");
+      return Optional.of(new SubmitReply.Refused("another sweep has been submitted since"));
     }
     BitSet done = state.donePoints(earlier.orElseThrow());
-    int lost = done.cardinality() - grow.numbers().of(done).cardinality();
-    if (lost > 0) {
+    int kept = grow.numbers().of(done).cardinality();
+    int lost = done.cardinality() - kept - grow.failed();
+    if (lost != 0) {
       return Optional.of(
-          lost + (lost == 1 ? " finished run" : " finished runs") + " would be lost");
+          new SubmitReply.Refused(
+              lost < 0
+                  ? "its runs have been discarded since"
+                  : lost + (lost == 1 ? " finished run" : " finished runs") + " would be lost"));
     }
     tally.get().models().stream()
-        .filter(made -> made.results() == grow.own().results())
+        .filter(made -> build().equals(Optional.of(new Build(made.results(), made.build()))))
         .forEach(made -> done.andNot(BitSet.valueOf(made.done())));
-    return done.isEmpty() || grow.repeatOld()
+    int old = grow.numbers().of(done).cardinality();
+    return old == 0 || grow.repeatOld() || kept == grow.plan().points()
         ? Optional.empty()
-        : Optional.of(
-            "another model made %d of its runs, which %s would repeat"
-                .formatted(done.cardinality(), ModelCounts.OPTION));
+        : Optional.of(new SubmitReply.OfOtherBuild(old));
   }
 
   private Effect<SweepEvent, SweepState> onRepeatOld(SweepState state, RepeatOld repeat) {
@@ -292,24 +365,21 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
       repeat.replyTo().tell(new SubmitReply.Refused("has run another sweep since this one"));
       return Effect().none();
     }
-    BitSet old = state.doneByOthers(repeat.kept());
-    List<SweepEvent> events =
-        old.isEmpty()
-            ? List.of()
-            : List.of(new OldRunsDiscarded(repeat.kept().results(), repeat.kept().id()));
+    int old = state.doneByOthers(repeat.kept());
+    if (old == 0) {
+      repeat.replyTo().tell(new SubmitReply.Accepted(state.doneCount(), "", 0));
+      return Effect().none();
+    }
     return Effect()
-        .persist(events)
+        .persist(new OldRunsDiscarded(repeat.kept().results(), repeat.kept().id()))
         .thenRun(
             after -> {
-              dispatch.reopen(old);
-              begin(after);
-              repeat
-                  .replyTo()
-                  .tell(new SubmitReply.Accepted(after.doneCount(), "", old.cardinality()));
+              open(after);
+              repeat.replyTo().tell(new SubmitReply.Accepted(after.doneCount(), "", old));
             });
   }
 
-  private static String otherSweep(SweepState state, Sweep other, SweepPlan plan) {
+  private String otherSweep(SweepState state, Sweep other, SweepPlan plan) {
     SweepPlan here = other.plan();
     String done = state.doneCount() + " of " + here.points() + " runs done";
     return "already has a different sweep: "
@@ -318,40 +388,112 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         + here.id().substring(0, SHOWN_ID)
         + (here.name().equals(plan.name()) ? ", an earlier definition with the same name" : "")
         + "), with "
-        + done;
+        + done
+        + (isHeld(state) ? ", which waits for " + ModelCounts.OPTION : "");
   }
 
-  /** Gives out what is not done. */
+  /** Whether the sweep is unfinished, and this build must not go on with it. */
+  private boolean isHeld(SweepState state) {
+    return state.current().filter(sweep -> !sweep.complete()).isPresent() && old(state) > 0;
+  }
+
+  /** Has what is not done given out. */
   private void open(SweepState state) {
     Optional<SweepPlan> plan = state.current().map(Sweep::plan);
-    dispatch = new Dispatch(plan.map(order).orElse(RunOrder.ascending(0)), state.donePoints());
-    begin(state);
-  }
-
-  private void begin(SweepState state) {
-    state.current().ifPresent(sweep -> roster.begin(sweep.plan()));
+    dispatch =
+        new Dispatch(plan.map(runner::order).orElse(RunOrder.ascending(0)), state.donePoints());
+    blame =
+        plan.isEmpty() || isHeld(state)
+            ? null
+            : new Blame(plan.get(), runner, state.losses(), dispatch);
+    RunsBegun begun = state.losses().begun();
+    boolean isOfThisProcess = begun.start().equals(String.valueOf(context.getSystem().startTime()));
+    orphans = isOfThisProcess ? List.of() : begun.points();
+    plan.ifPresent(roster::begin);
     throughput.reset();
-    giveOut(state, 1);
+    context.getSelf().tell(new Survey());
     survey(state);
   }
 
-  /** Employs idle workers, until either they or the points run out. */
-  private void giveOut(SweepState state, int queue) {
-    Optional<SweepPlan> plan = state.current().map(Sweep::plan);
-    while (plan.isPresent() && roster.longestIdle().isPresent()) {
-      Report report = roster.longestIdle().orElseThrow();
-      Optional<Given> given = dispatch.give(report.worker(), report.number(), queue, roster.fit());
-      if (given.isEmpty()) {
-        return;
-      }
-      roster.employ(report.worker());
-      tell(report, plan.get(), given.get().attempt(), given.get().points());
-    }
+  /**
+   * Writes entries, and then tells idle workers what to do.
+   *
+   * @param queue how many workers have asked at the same time
+   */
+  private EffectBuilder<SweepEvent, SweepState> write(
+      SweepState state, Entries entries, int queue) {
+    List<Report> employed = blame == null ? List.of() : prepare(state, blame, entries, queue);
+    return Effect()
+        .persist(entries.events())
+        .thenRun(
+            (SweepState recorded) -> {
+              for (Report report : employed) {
+                Given given = dispatch.given(report.worker()).orElseThrow();
+                SweepPlan plan = recorded.current().orElseThrow().plan();
+                tell(report, plan, given.attempt(), given.points());
+              }
+              boolean completed =
+                  !entries.points().isEmpty() && recorded.current().orElseThrow().complete();
+              if (roster.takeChange() || completed) {
+                survey(recorded);
+              } else {
+                desk.tell(new Progressed(status(recorded)));
+              }
+            });
   }
 
-  private static void tell(Report report, SweepPlan plan, int attempt, List<Integer> points) {
+  /** Adds what has to be in the journal before workers go on, and returns those that do. */
+  private List<Report> prepare(SweepState state, Blame blame, Entries entries, int queue) {
+    List<Integer> lost = orphans.stream().filter(point -> !entries.isDone(point)).toList();
+    orphans = List.of();
+    if (!lost.isEmpty()) {
+      LOG.warn(
+          "the coordinator's node ended unexpectedly in these runs of sweep {}: {}",
+          state.current().orElseThrow().plan().name(),
+          lost);
+      blame.lose(lost, identity.address(), entries);
+    }
+    boolean moreAreBarred = blame.failBarred(identity.address(), entries);
+    entries.points().forEach(dispatch::done);
+    if (moreAreBarred) {
+      context.getSelf().tell(new Survey());
+    }
+    List<Report> employed = moreAreBarred || stopping ? List.of() : employ(queue);
+    List<Integer> begun =
+        own.stream()
+            .flatMap(worker -> dispatch.given(worker).stream())
+            .flatMap(given -> given.points().stream())
+            .filter(point -> !stopping && !entries.isDone(point))
+            .sorted()
+            .toList();
+    List<Integer> known =
+        state.losses().begun().points().stream()
+            .filter(point -> !entries.isDone(point) && !lost.contains(point))
+            .toList();
+    if (!begun.equals(known)) {
+      entries.note(
+          new RunsBegun(own.stream().findAny().map(SweepWorker::startOf).orElse(""), begun));
+    }
+    return employed;
+  }
+
+  /** Gives points to idle workers, until either they or the points run out. */
+  private List<Report> employ(int queue) {
+    List<Report> employed = new ArrayList<>();
+    Iterator<Report> idle = roster.available().iterator();
+    while (dispatch.hasPoints() && idle.hasNext()) {
+      Report report = idle.next();
+      if (dispatch.give(report.worker(), report.number(), queue, roster.fit()).isPresent()) {
+        employed.add(report);
+      }
+    }
+    employed.forEach(report -> roster.employ(report.worker()));
+    return employed;
+  }
+
+  private void tell(Report report, SweepPlan plan, int attempt, List<Integer> points) {
     SweepPlan news = report.sweep().equals(plan.id()) ? plan.withoutText() : plan;
-    report.replyTo().tell(new WorkerMessage.Work(report.number(), news, attempt, points));
+    report.replyTo().tell(new WorkerMessage.Work(report.number(), news, attempt, points, maker));
   }
 
   /** Writes results, and tells each worker when all of them are written. */
@@ -369,12 +511,10 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         roster.park(report.written(), plan.filter(report::declines).isPresent());
       }
     }
-    return Effect()
-        .persist(entries.events())
+    return write(state, entries, together.reports().size())
         .thenRun(
-            recorded -> {
+            () -> {
               together.replyTo().tell(new Written());
-              goOn(recorded, entries, together.reports().size());
               for (Report report : together.reports()) {
                 if (!report.results().isEmpty() && roster.isIdle(report.worker())) {
                   plan.ifPresent(current -> tell(report, current, 0, List.of()));
@@ -386,14 +526,25 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private void know(String worker, ActorRef<WorkerMessage> reference) {
     if (roster.add(worker)) {
       context.watchWith(reference, new WorkerLost(worker));
+      if (reference.path().address().hasLocalScope() && !isLocal(worker)) {
+        own.add(worker);
+      }
     }
+  }
+
+  private static boolean isLocal(String worker) {
+    return SweepWorker.nodeOf(worker).equals(SweepSystem.LOCAL);
   }
 
   /** Notes what a report has to leave in the journal, if anything. */
   private void take(SweepState state, Report report, Entries entries) {
     String worker = report.worker();
     List<Integer> given = new ArrayList<>(dispatch.takeBack(worker));
-    List<PointResult> results = state.runs(report.sweep()) ? report.results() : List.of();
+    // An earlier coordinator of another build may have given out these points.
+    List<PointResult> results =
+        report.results().stream()
+            .filter(result -> state.runs(report.sweep()) && result.run().maker().equals(maker))
+            .toList();
     int last = state.lastPoint(worker);
     boolean written = results.stream().anyMatch(result -> result.row().point() == last);
     for (PointResult result : results) {
@@ -405,9 +556,10 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         LOG.warn("dropped a duplicate result for run {} from {}", point, worker);
         entries.drop(point, result.run());
       } else if (!result.mayRetry()
-          || (wasGiven && dispatch.attempts(point) + 1 == PointRunner.MOST_ATTEMPTS)) {
+          || (wasGiven && dispatch.attempts(point) + 1 >= PointRunner.MOST_ATTEMPTS)) {
         entries.add(result.row(), result.run());
         roster.credit(worker);
+        Optional.ofNullable(blame).ifPresent(present -> present.survived(point));
         dispatch.took(result.run().wallNanos());
       } else if (wasGiven) {
         LOG.warn("run {} failed on {}: {}", point, worker, result.row().error());
@@ -420,42 +572,29 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private Effect<SweepEvent, SweepState> onStillRunning(SweepState state, StillRunning running) {
     know(running.worker(), running.replyTo());
     dispatch.takeBack(running.worker(), running.left());
-    giveOut(state, 1);
-    return Effect().none();
+    return write(state, new Entries(state), 1);
   }
 
   private Effect<SweepEvent, SweepState> onWorkerLost(SweepState state, WorkerLost lost) {
     String worker = lost.worker();
-    boolean wasBegun = !roster.wasLost(worker);
-    int reassigned = 0;
+    boolean inOrder = stopping || isLocal(worker) || roster.isLeaving(worker);
+    List<Integer> points =
+        dispatch.takeBack(worker).stream().filter(point -> !state.isDone(point)).toList();
     Entries entries = new Entries(state);
-    for (int point : dispatch.takeBack(worker)) {
-      int attempt = dispatch.attempts(point) + 1;
-      if (!wasBegun || attempt < PointRunner.MOST_ATTEMPTS) {
-        dispatch.repeat(point, wasBegun);
-        reassigned += state.isDone(point) ? 0 : 1;
-      } else if (!state.isDone(point)) {
-        LOG.warn("giving up on run {}: it was started {} times and never finished", point, attempt);
-        String error = "it was begun " + attempt + " times and each time its node was lost";
-        entries.add(
-            PointRow.failed(point, "", "", error),
-            new PointRun(worker, attempt, System.currentTimeMillis(), 0, maker));
-      }
+    int failed = 0;
+    if (blame == null || points.isEmpty() || inOrder || roster.wasLost(worker)) {
+      points.forEach(point -> dispatch.repeat(point, false));
+    } else {
+      failed = blame.lose(points, worker, entries);
     }
-    roster.remove(worker, reassigned, entries.points().size());
-    return Effect().persist(entries.events()).thenRun(recorded -> goOn(recorded, entries, 1));
+    own.remove(worker);
+    roster.remove(worker, points.size() - failed, failed);
+    return write(state, entries, 1);
   }
 
-  /** What follows when entries are in the journal. */
-  private void goOn(SweepState state, Entries entries, int queue) {
-    entries.points().forEach(dispatch::done);
-    giveOut(state, queue);
-    boolean completed = !entries.points().isEmpty() && state.current().orElseThrow().complete();
-    if (roster.takeChange() || completed) {
-      survey(state);
-    } else {
-      desk.tell(new Progressed(status(state)));
-    }
+  private Effect<SweepEvent, SweepState> onStopping(SweepState state, Stopping stop) {
+    stopping = true;
+    return write(state, new Entries(state), 1).thenRun(() -> stop.replyTo().tell(Done.done()));
   }
 
   private Effect<SweepEvent, SweepState> onCallRoll(CallRoll call) {
@@ -469,8 +608,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   }
 
   private Effect<SweepEvent, SweepState> onSurvey(SweepState state) {
-    survey(state);
-    return Effect().none();
+    return write(state, new Entries(state), 1).thenRun((SweepState recorded) -> survey(recorded));
   }
 
   private Effect<SweepEvent, SweepState> onFetchRows(SweepState state, FetchRows fetch) {
@@ -499,7 +637,14 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private void survey(SweepState state) {
     throughput.see(System.nanoTime(), state.doneCount(), roster.busy());
     nodes = roster.nodes();
-    unfit = roster.unfitNodes();
+    unfit =
+        isHeld(state)
+            ? List.of(
+                new SweepStatus.Unfit(
+                    identity.address(),
+                    "another build made %d runs of this sweep; submit it again with %s"
+                        .formatted(old(state), ModelCounts.OPTION)))
+            : roster.unfitNodes();
     desk.tell(new Progressed(status(state)));
   }
 

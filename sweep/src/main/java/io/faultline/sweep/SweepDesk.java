@@ -54,9 +54,7 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
     this.health = health;
     ActorRef<RowReader.Message> rows = context.spawn(RowReader.create(readJournal), "rows");
     coordinator =
-        context.spawn(
-            SweepCoordinator.create(context.getSelf(), rows, runner.maker(), runner::order),
-            "coordinator");
+        context.spawn(SweepCoordinator.create(context.getSelf(), rows, runner), "coordinator");
     context.watch(coordinator);
   }
 

@@ -66,4 +66,32 @@ public sealed interface SweepEvent {
 
   /** A result came when its point was done already. */
   record ResultDropped(int point, PointRun run) implements SweepEvent {}
+
+  /**
+   * The workers in the coordinator's own process have these points, and no others. If the process
+   * ends without another such event, nobody else is left to say that they were lost.
+   *
+   * @param start tells that process from a later one; see {@link SweepWorker#startOf}
+   */
+  record RunsBegun(String start, List<Integer> points) implements SweepEvent {
+
+    /** Copies the list. */
+    public RunsBegun {
+      points = List.copyOf(points);
+    }
+  }
+
+  /**
+   * A node was lost while it had these points.
+   *
+   * @param barred the {@linkplain PointRunner#classes classes} whose remaining runs fail for it
+   */
+  record RunsLost(List<Integer> points, List<List<String>> barred) implements SweepEvent {
+
+    /** Copies the lists. */
+    public RunsLost {
+      points = List.copyOf(points);
+      barred = List.copyOf(barred);
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.faultline.sweep;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 
@@ -16,16 +17,17 @@ public sealed interface SweepMessage {
       implements SweepMessage, RemoteMessage {}
 
   /**
-   * Continues the sweep with the ID {@code from} under another plan. It is refused if a finished
-   * run would be lost, or is of another model than {@code own}.
+   * Continues the sweep with the ID {@code from} under another plan. It is refused if a good run
+   * would be lost, or if new runs would join those of another build.
    *
+   * @param failed how many of the runs without a new number have failed; they are discarded
    * @param repeatOld whether to discard the runs of other builds instead, as {@link RepeatOld} does
    */
   record Grow(
       String from,
       SweepPlan plan,
       Renumbering numbers,
-      Build own,
+      int failed,
       boolean repeatOld,
       ActorRef<SubmitReply> replyTo)
       implements SweepMessage, RemoteMessage {}
@@ -34,8 +36,8 @@ public sealed interface SweepMessage {
   record RepeatOld(String sweep, Build kept, ActorRef<SubmitReply> replyTo)
       implements SweepMessage, RemoteMessage {}
 
-  /** Asks for the plan of the latest sweep with this name, whether it is complete or not. */
-  record FindPlan(String name, ActorRef<StoredPlan> replyTo)
+  /** Asks for the plan of a sweep; see {@link SweepState#find}. */
+  record FindPlan(String idOrName, ActorRef<StoredPlan> replyTo)
       implements SweepMessage, RemoteMessage {}
 
   /** Asks how far it is; answered at once, also while the journal is being read. */
@@ -135,7 +137,10 @@ public sealed interface SweepMessage {
     }
   }
 
-  /** Time to measure the rate, and to list the nodes again. */
+  /** The coordinator's process ends in good order, so its runs are not to blame. */
+  record Stopping(ActorRef<Done> replyTo) implements SweepMessage {}
+
+  /** Time to employ idle workers, to measure the rate, and to list the nodes again. */
   record Survey() implements SweepMessage {}
 
   /** The coordinator has got further. */

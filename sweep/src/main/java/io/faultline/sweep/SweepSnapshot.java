@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers those whose last result is known
  * @param lastPoints the point of that result
  * @param models the done points whose rows state their model; missing up to release 0.3.0
+ * @param losses missing up to release 0.6.0
  */
 record SweepSnapshot(
     List<Sweep> sweeps,
@@ -25,7 +26,8 @@ record SweepSnapshot(
     int dropped,
     String[] workers,
     int[] lastPoints,
-    List<ModelPoints> models) {
+    List<ModelPoints> models,
+    Losses.@Nullable Stored losses) {
 
   /** Copies the list. */
   SweepSnapshot {
@@ -48,8 +50,9 @@ record SweepSnapshot(
    * An {@link SweepEvent.SweepGrown} and its sequence number.
    *
    * @param after the sweep's last event before it; those between the two are of other sweeps
+   * @param from the ID that the sweep had before; missing up to release 0.6.0
    */
-  record Growth(long after, long at, Renumbering numbers) {}
+  record Growth(long after, long at, Renumbering numbers, @Nullable String from) {}
 
   /** What the rows of a complete sweep add up to. It is kept so that the sweep can still grow. */
   record Tally(int failed, int dropped, List<ModelPoints> models) {
@@ -94,7 +97,7 @@ record SweepSnapshot(
 
     Sweep grown(SweepPlan later, long at, Renumbering numbers) {
       List<Growth> more = new ArrayList<>(growths);
-      more.add(new Growth(last, at, numbers));
+      more.add(new Growth(last, at, numbers, plan.id()));
       return new Sweep(later, first, at, false, columns, discards, more, null);
     }
 

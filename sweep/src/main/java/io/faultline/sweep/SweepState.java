@@ -5,6 +5,8 @@ import io.faultline.sweep.SweepEvent.OldRunsDiscarded;
 import io.faultline.sweep.SweepEvent.PointDone;
 import io.faultline.sweep.SweepEvent.PointsDone;
 import io.faultline.sweep.SweepEvent.ResultDropped;
+import io.faultline.sweep.SweepEvent.RunsBegun;
+import io.faultline.sweep.SweepEvent.RunsLost;
 import io.faultline.sweep.SweepEvent.SweepGrown;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
 import io.faultline.sweep.SweepSnapshot.Discard;
@@ -32,6 +34,7 @@ final class SweepState {
   private final List<Sweep> sweeps = new ArrayList<>();
   private final Map<String, Integer> lastPointOfWorker = new LinkedHashMap<>();
   private final Map<Build, Made> byBuild = new LinkedHashMap<>();
+  private final Losses losses = new Losses();
   private BitSet done = new BitSet();
   private int doneCount;
   private int failed;
@@ -58,9 +61,15 @@ final class SweepState {
     } else if (event instanceof ResultDropped late) {
       dropped++;
       remember(late.run().worker(), late.point());
+    } else if (event instanceof RunsBegun begun) {
+      losses.apply(begun);
+    } else if (event instanceof RunsLost lost) {
+      losses.apply(lost);
     } else if (event instanceof OldRunsDiscarded discarded) {
+      losses.clear();
       keepOnly(new Build(discarded.kept(), discarded.build()));
     } else if (event instanceof SweepSubmitted submitted) {
+      losses.clear();
       begin(
           Sweep.submitted(submitted.plan(), sequenceNumber),
           new BitSet(),
@@ -84,24 +93,31 @@ final class SweepState {
     restore(points, tally);
   }
 
+  /** The done points that the later sweep lacks are all failed ones. */
   private void grow(SweepGrown grown) {
     Sweep earlier = sweep(grown.from()).orElseThrow();
     Renumbering numbers = grown.numbers();
     Tally tally = tally(earlier).orElseThrow();
-    List<ModelPoints> models =
-        tally.models().stream()
-            .map(
-                made ->
-                    new ModelPoints(
-                        made.results(),
-                        made.build(),
-                        numbers.of(BitSet.valueOf(made.done())).toLongArray(),
-                        made.failed()))
-            .toList();
+    List<ModelPoints> models = new ArrayList<>();
+    for (ModelPoints made : tally.models()) {
+      BitSet before = BitSet.valueOf(made.done());
+      BitSet after = numbers.of(before);
+      int gone = before.cardinality() - after.cardinality();
+      models.add(
+          new ModelPoints(made.results(), made.build(), after.toLongArray(), made.failed() - gone));
+    }
+    if (runs(grown.from())) {
+      losses.renumber();
+    } else {
+      losses.clear();
+    }
+    BitSet before = donePoints(earlier);
+    BitSet after = numbers.of(before);
+    int gone = before.cardinality() - after.cardinality();
     begin(
         earlier.grown(grown.plan(), sequenceNumber, numbers),
-        numbers.of(donePoints(earlier)),
-        new Tally(tally.failed(), tally.dropped(), models));
+        after,
+        new Tally(tally.failed() - gone, tally.dropped(), models));
   }
 
   /** Empty for a sweep that an earlier version has set aside. */
@@ -142,6 +158,7 @@ final class SweepState {
   private void add(PointDone point) {
     done.set(point.point());
     doneCount++;
+    losses.done(point.point());
     failed += point.error().isEmpty() ? 0 : 1;
     remember(point.run().worker(), point.point());
     Integer results = point.run().results();
@@ -168,11 +185,14 @@ final class SweepState {
                     sweep.with(new Discard(sequenceNumber, build.results(), build.id()))));
   }
 
-  /** The done points whose rows do not state this build. */
-  BitSet doneByOthers(Build build) {
-    BitSet others = donePoints();
-    others.andNot(byBuild.getOrDefault(build, new Made()).points);
-    return others;
+  /** How many done points have rows that do not state this build. */
+  int doneByOthers(Build build) {
+    Made own = byBuild.get(build);
+    return doneCount - (own == null ? 0 : own.count);
+  }
+
+  Losses losses() {
+    return losses;
   }
 
   List<ModelCounts.Model> models() {
@@ -204,12 +224,18 @@ final class SweepState {
     return sweeps.stream().filter(sweep -> sweep.plan().id().equals(id)).findFirst();
   }
 
-  /** The plan of the latest sweep with this name that is run or complete. */
-  Optional<SweepPlan> latest(String name) {
-    return sweeps.stream()
-        .map(Sweep::plan)
-        .filter(plan -> plan.name().equals(name))
-        .reduce((earlier, later) -> later);
+  /** The sweep with this ID, or else the latest that has this name or has grown from this ID. */
+  Optional<Sweep> find(String idOrName) {
+    return sweep(idOrName)
+        .or(
+            () ->
+                sweeps.stream()
+                    .filter(
+                        sweep ->
+                            sweep.plan().name().equals(idOrName)
+                                || sweep.growths().stream()
+                                    .anyMatch(growth -> idOrName.equals(growth.from())))
+                    .reduce((earlier, later) -> later));
   }
 
   /** Whether the points of the current sweep are those of this one. */
@@ -285,7 +311,8 @@ final class SweepState {
         dropped,
         lastPointOfWorker.keySet().toArray(String[]::new),
         lastPointOfWorker.values().stream().mapToInt(Integer::intValue).toArray(),
-        tally().models());
+        tally().models(),
+        losses.stored());
   }
 
   static SweepState of(SweepSnapshot snapshot) {
@@ -298,6 +325,11 @@ final class SweepState {
         new Tally(snapshot.failed(), snapshot.dropped(), snapshot.models()));
     for (int i = 0; i < snapshot.workers().length; i++) {
       state.lastPointOfWorker.put(snapshot.workers()[i], snapshot.lastPoints()[i]);
+    }
+    Losses.Stored losses = snapshot.losses();
+    if (losses != null) {
+      state.losses.apply(losses.lost());
+      state.losses.apply(losses.begun());
     }
     return state;
   }

@@ -258,9 +258,9 @@ public final class SweepSystem implements AutoCloseable {
     return Frame.of(system).fits(plan, Frame.mostBytes(plan.text(), plan.name()));
   }
 
-  /** Asks for the plan of the latest sweep with this name. */
-  public CompletionStage<StoredPlan> find(String name) {
-    return ask(replyTo -> new SweepMessage.FindPlan(name, replyTo), LONG);
+  /** Asks for the plan of a sweep; see {@link SweepState#find}. */
+  public CompletionStage<StoredPlan> find(String idOrName) {
+    return ask(replyTo -> new SweepMessage.FindPlan(idOrName, replyTo), LONG);
   }
 
   /** Submits a sweep. */
@@ -270,9 +270,10 @@ public final class SweepSystem implements AutoCloseable {
 
   /** Continues a sweep under another plan; see {@link SweepMessage.Grow}. */
   public CompletionStage<SubmitReply> grow(
-      SweepPlan from, SweepPlan plan, Renumbering numbers, Build own, boolean repeatOld) {
+      SweepPlan from, SweepPlan plan, Renumbering numbers, int failed, boolean repeatOld) {
     return ask(
-        replyTo -> new SweepMessage.Grow(from.id(), plan, numbers, own, repeatOld, replyTo), LONG);
+        replyTo -> new SweepMessage.Grow(from.id(), plan, numbers, failed, repeatOld, replyTo),
+        LONG);
   }
 
   /** Has the runs of a sweep repeated that another build than {@code kept} made. */

@@ -128,15 +128,21 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
     timers.startSingleTimer(new AskAgain(), PATIENCE);
     getContext()
         .pipeToSelf(
-            CompletableFuture.supplyAsync(() -> runIfFit(known, work.attempt(), batch), cores),
+            CompletableFuture.supplyAsync(() -> runIfFit(known, work, batch), cores),
             (ended, failure) -> ended == null ? new Unfit(String.valueOf(failure)) : ended);
     return this;
   }
 
-  private WorkerMessage runIfFit(SweepPlan known, int attempt, Batch batch) {
+  private WorkerMessage runIfFit(SweepPlan known, Work work, Batch batch) {
+    if (!runner.maker().equals(work.maker())) {
+      return new Unfit(
+          "it has another build of Faultline than the coordinator; restart it with that build");
+    }
     Optional<String> reason = runner.unfitFor(known);
     try {
-      return reason.isPresent() ? new Unfit(reason.get()) : new Ran(run(known, attempt, batch));
+      return reason.isPresent()
+          ? new Unfit(reason.get())
+          : new Ran(run(known, work.attempt(), batch));
     } catch (InputChanged e) {
       return new Unfit(e.reason());
     }

@@ -12,8 +12,9 @@ public sealed interface WorkerMessage {
    * @param plan of the sweep; its text is empty if the worker has said that it knows it
    * @param attempt 1 for the first time that the points are run
    * @param points in the order in which to run them; none if there is nothing to do for now
+   * @param maker the coordinator's program; a worker that has another declines
    */
-  record Work(int number, SweepPlan plan, int attempt, List<Integer> points)
+  record Work(int number, SweepPlan plan, int attempt, List<Integer> points, Maker maker)
       implements WorkerMessage, RemoteMessage {
 
     /** Copies the list. */

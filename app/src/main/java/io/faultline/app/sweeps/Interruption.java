@@ -1,9 +1,10 @@
 package io.faultline.app.sweeps;
 
+import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Whether the user has pressed Ctrl-C, or something else has asked the JVM to end. */
+/** Whether the user has pressed Ctrl-C, or another signal has asked the JVM to end. */
 final class Interruption implements AutoCloseable {
 
   /** Of a program that was interrupted. */
@@ -21,6 +22,9 @@ final class Interruption implements AutoCloseable {
   }
 
   private void onShutdown() {
+    if (isCalledByCode()) {
+      return; // A node that left in good order would be given the same run for ever.
+    }
     asked.countDown();
     try {
       if (!closed.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
@@ -29,6 +33,16 @@ final class Interruption implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** A signal ends the JVM without this method. */
+  private static boolean isCalledByCode() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(
+            frame ->
+                frame.getClassName().equals("java.lang.Runtime")
+                    && frame.getMethodName().equals("exit"));
   }
 
   /** Waits for one, and says whether there is one. */

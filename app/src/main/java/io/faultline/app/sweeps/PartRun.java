@@ -4,6 +4,7 @@ import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Printable;
 import io.faultline.study.output.Failures;
+import io.faultline.study.output.Figures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ShellWords;
 import io.faultline.sweep.InputChanged;
@@ -11,6 +12,7 @@ import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.PointResult;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.SweepPlan;
+import io.faultline.sweep.parts.Correction;
 import io.faultline.sweep.parts.Part;
 import io.faultline.sweep.parts.PartFile;
 import io.faultline.sweep.parts.SweepParts;
@@ -70,26 +72,42 @@ record PartRun(
         resumed.isPresent()
             ? earlier.orElseThrow().forPart(part).withNamesOf(choice.plan())
             : PartFile.Header.of(part, choice.plan());
-    if (!fresh && resumed.isEmpty()) {
-      present
-          .flatMap(parts -> parts.begun(part))
-          .ifPresent(it -> refuseGrowth(request, it, header));
-    }
     Path path = SweepParts.file(directory, part);
     Optional<String> foreign = present.flatMap(parts -> parts.ofOtherSweep(header));
-    if (foreign.isPresent() && !fresh && !Files.exists(path)) {
-      throw new ConfigError(
-          foreign.get() + "\nchoose another directory, or run every part with --fresh");
+    Optional<PartFile.Header> stored = present.flatMap(parts -> parts.header(part));
+    boolean changed =
+        stored
+            .map(own -> own.otherSweep(header).isPresent())
+            .orElseGet(() -> foreign.isPresent() || Correction.isUnderWay(directory));
+    Optional<Correction> correction =
+        changed && !fresh ? Correction.of(directory, part, request) : Optional.empty();
+    if (!fresh && correction.isEmpty()) {
+      if (resumed.isEmpty()) {
+        present
+            .flatMap(parts -> parts.begun(part))
+            .ifPresent(it -> refuseGrowth(request, it, header));
+      }
+      if (!Files.exists(path)) {
+        if (foreign.isPresent()) {
+          throw new ConfigError(
+              foreign.get() + "\nchoose another directory, or run every part with --fresh");
+        }
+        checkBuilds(header.plan(), 0, 0);
+      }
     }
+    correction.ifPresent(it -> checkBuilds(it.choice().plan(), it.done(), it.old()));
     try (Interruption interruption = new Interruption();
         PointEmulation emulation = new PointEmulation()) {
       Files.createDirectories(SweepParts.folder(directory));
       try (PartFile file = PartFile.toWrite(path, part)) {
-        SweepPlan plan = open(file, header, path);
+        SweepPlan plan =
+            correction.isPresent() ? correct(file, correction.get()) : open(file, header, path);
         opened.run();
-        foreign.ifPresent(
-            what -> tell(what + "; the parts cannot be merged until that one is replaced"));
-        choice.notices(repeatOld).forEach(this::tell);
+        foreign
+            .filter(what -> correction.isEmpty())
+            .ifPresent(
+                what -> tell(what + "; the parts cannot be merged until that one is replaced"));
+        correction.map(Correction::choice).orElse(choice).notices().forEach(this::tell);
         ThisBuild.notice(file.models()).ifPresent(this::tell);
         boolean ended = runRest(emulation, plan, file, interruption);
         file.sync();
@@ -98,6 +116,29 @@ record PartRun(
     } catch (IOException e) {
       throw ResultDirectory.unwritable(path, e);
     }
+  }
+
+  /** Refuses to add runs to those of another build, in this part or in another. */
+  private void checkBuilds(SweepPlan plan, int done, int old) {
+    if (!fresh && !repeatOld && done < part.size(plan.points())) {
+      if (old > 0) {
+        throw ThisBuild.mixing(SweepParts.file(directory, part), old);
+      }
+      SweepParts.in(directory).ifPresent(parts -> parts.checkBuild(part));
+    }
+  }
+
+  private SweepPlan correct(PartFile file, Correction correction) throws IOException {
+    correction.apply(file, repeatOld);
+    SweepPlan plan = correction.choice().plan();
+    tell(Failures.oneLine(Submission.withoutFailed(correction.removed(), correction.failed())));
+    if (repeatOld) {
+      tell(SweepCommand.repeating(correction.old()));
+    }
+    tell(
+        "the sweep has changed: keeping %s in this part; repeat the command of every part"
+            .formatted(Figures.count(file.done(), "run")));
+    return plan;
   }
 
   /** The number of a run decides its part, so growing would move runs between the parts' files. */
@@ -113,6 +154,7 @@ record PartRun(
   private SweepPlan open(PartFile file, PartFile.Header own, Path path) throws IOException {
     Optional<PartFile.Header> stored = file.header();
     if (stored.isEmpty() && (fresh || file.damage().isEmpty())) {
+      checkBuilds(own.plan(), 0, 0);
       file.begin(own);
       return own.plan();
     }
@@ -139,10 +181,11 @@ record PartRun(
 
     if (difference.isPresent()) {
       throw new ConfigError(
-          "%s and this command are of %s\nchoose another directory, or use --fresh to discard the part"
-              .formatted(path, difference.get()));
+          "%s and this command are of %s\nchoose another directory, or use --fresh to discard this part of %s"
+              .formatted(path, difference.get(), Failures.oneLine(plan.name())));
     }
     int old = file.old();
+    checkBuilds(plan, file.done(), old);
     file.resume(header.withNamesOf(own.plan()), repeatOld);
     file.damage().ifPresent(what -> tell(what + "; repeating the runs that were lost"));
     if (repeatOld) {

@@ -18,6 +18,7 @@ import io.faultline.sweep.partial.RowCopy;
 import io.faultline.sweep.parts.Part;
 import io.faultline.sweep.parts.SweepParts;
 import io.faultline.sweep.plan.SweepRequest;
+import io.faultline.sweep.results.HeldSweep;
 import io.faultline.sweep.results.StatusFile;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
@@ -52,7 +53,8 @@ import picocli.CommandLine.Spec;
       "Each result is recorded in a journal immediately. If the sweep is stopped or"
           + " killed, the same command resumes it and produces identical results.",
       "If you add seeds, interleavings or values of an axis to the file, the same command"
-          + " makes only the missing runs. A sweep in parts cannot grow."
+          + " makes only the missing runs. A sweep in parts cannot grow. A value whose runs all"
+          + " failed can be corrected or removed."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -132,8 +134,6 @@ public final class SweepCommand implements Callable<Integer> {
   /** Whether {@code --fresh} has taken effect, so that repeating it would discard new runs. */
   private boolean discarded;
 
-  private boolean toldOfOtherBuild;
-
   @Override
   public Integer call() throws Exception {
     if (fresh && repeatOld) {
@@ -167,12 +167,13 @@ public final class SweepCommand implements Callable<Integer> {
               commandLine,
               () -> discarded = fresh));
     }
-    if (SweepParts.in(path).isPresent()) {
+    Optional<SweepParts> parts = SweepParts.in(path);
+    if (parts.isPresent()) {
       throw new ConfigError(
-          path + " has the parts of a sweep\nadd --part I/N, or choose another directory");
+          "%s has the parts of a sweep%s\nadd --part I/N, or choose another directory"
+              .formatted(path, named(parts.get().name())));
     }
-    boolean used = SweepDirectory.wasUsed(path);
-    SweepRequest request = request(!fresh && used);
+    SweepRequest request = request(!fresh && SweepDirectory.wasUsed(path));
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     SweepPlan plan;
     SweepResults.Totals totals;
@@ -185,7 +186,7 @@ public final class SweepCommand implements Callable<Integer> {
       Submission submission =
           fresh
               ? Submission.fresh(connection, request)
-              : Submission.of(connection, request, path, used, repeatOld);
+              : Submission.of(connection, request, path, repeatOld);
       SweepRequest.Choice choice = submission.choice();
       plan = choice.plan();
       SubmitReply.Accepted accepted = submission.accepted();
@@ -208,10 +209,7 @@ public final class SweepCommand implements Callable<Integer> {
         RowCopy.remove(directory);
       }
       begin(submission, accepted, directory, err);
-      choice.notices(repeatOld).forEach(notice -> tell(err, notice));
-      if (before > 0) {
-        connection.status(plan).ifPresent(stored -> tellOfOtherBuild(err, stored.models()));
-      }
+      choice.notices().forEach(notice -> tell(err, notice));
       // A finished sweep keeps its status, which has the evidence, until it is written again.
       boolean finished =
           before == plan.points()
@@ -265,19 +263,12 @@ public final class SweepCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw ResultDirectory.unwritable(path, e);
     }
-    tellOfOtherBuild(err, totals.models());
+    ThisBuild.notice(totals.models()).ifPresent(notice -> tell(err, notice));
     return told(commandLine, plan, path, totals);
   }
 
-  private void tellOfOtherBuild(PrintWriter err, List<ModelCounts.Model> models) {
-    Optional<String> notice = ThisBuild.notice(models);
-    if (notice.isPresent() && !toldOfOtherBuild) {
-      toldOfOtherBuild = true;
-      tell(
-          err,
-          notice.get()
-              + (node.joined().isEmpty() ? "" : " Start every node with this build first."));
-    }
+  private static String named(Optional<String> name) {
+    return name.map(text -> ": " + Failures.oneLine(text)).orElse("");
   }
 
   static String repeating(int runs) {
@@ -308,9 +299,13 @@ public final class SweepCommand implements Callable<Integer> {
     SweepRequest request = request(false);
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     Optional<SweepParts> others = SweepParts.in(run.directory());
-    if (others.isEmpty() && SweepDirectory.wasUsed(run.directory())) {
-      throw new ConfigError(
-          run.directory() + " already has a whole sweep\nchoose another directory");
+    if (others.isEmpty()) {
+      Optional<String> whole = HeldSweep.in(run.directory()).map(HeldSweep::description);
+      if (whole.isPresent() || SweepDirectory.wasUsed(run.directory())) {
+        throw new ConfigError(
+            "%s already has a whole sweep%s\nchoose another directory"
+                .formatted(run.directory(), named(whole)));
+      }
     }
     others.ifPresent(parts -> parts.checkDivision(run.part()));
     return run.run(request);
@@ -360,6 +355,9 @@ public final class SweepCommand implements Callable<Integer> {
       tell(err, "discarded " + accepted.discardedPoints() + " runs of " + accepted.discardedName());
     }
     if (submission.grown()) {
+      if (!submission.difference().isEmpty()) {
+        tell(err, Failures.oneLine(submission.difference()));
+      }
       int kept = accepted.done();
       int added = plan.points() - kept;
       tell(

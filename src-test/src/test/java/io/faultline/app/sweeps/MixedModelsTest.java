@@ -7,11 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
 import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Version;
+import io.faultline.sweep.ModelCounts;
+import io.faultline.sweep.results.ThisBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +32,18 @@ class MixedModelsTest {
   }
 
   private Typed part(String part, String... further) {
+    Typed typed = tried(part, further);
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    return typed;
+  }
+
+  private void assertRefused(String part, String oldFile) {
+    Typed typed = tried(part);
+    assertThat(typed.exitCode()).isEqualTo(2);
+    assertThat(typed.err()).contains(oldFile + " has 10 runs of another build", "--repeat-old");
+  }
+
+  private Typed tried(String part, String... further) {
     Stream<String> words =
         Stream.of(
             "sweep",
@@ -37,9 +52,7 @@ class MixedModelsTest {
             out.toString(),
             "--part",
             part);
-    Typed typed = typed(Stream.concat(words, Stream.of(further)).toArray(String[]::new));
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
-    return typed;
+    return typed(Stream.concat(words, Stream.of(further)).toArray(String[]::new));
   }
 
   private List<String> column(String file, String name) {
@@ -57,11 +70,25 @@ class MixedModelsTest {
     assertThat(out.resolve("status.json")).content().doesNotContain("mixture");
   }
 
-  /** Commit 0fa7fcd7 made the first ten runs, which are all those of the baseline. */
   @Test
-  void aResumedPartGetsNoVerdictUntilItsOldRunsAreRepeated() throws IOException {
+  void anUnfinishedPartOfAnotherBuildIsLeftAsItIsUntilItIsRepeated() throws IOException {
     stored("1-of-1.jsonl");
-    String mixture = "10 runs of an unknown earlier model, 10 runs of model " + CURRENT;
+
+    assertRefused("1/1", "1-of-1.jsonl");
+
+    assertThat(out.resolve("parts/1-of-1.jsonl"))
+        .hasSameBinaryContentAs(RELEASED.resolve("1-of-1.jsonl"));
+    assertThat(part("1/1", "--repeat-old").err()).contains("repeating 10 old runs");
+    assertOneModelAndNoDifference();
+  }
+
+  /** Commit 0fa7fcd7 made the ten runs of the baseline, and release 0.6.0 the others. */
+  @Test
+  void aMixedPartGetsNoVerdictUntilItsOldRunsAreRepeated() throws IOException {
+    Files.copy(
+        RELEASED.resolveSibling("0.6.0/mixed/1-of-1.jsonl"),
+        Files.createDirectories(out.resolve("parts")).resolve("1-of-1.jsonl"));
+    String mixture = "10 runs of an unknown earlier model, 10 runs of model 8";
 
     assertThat(part("1/1").out()).contains(mixture);
 
@@ -78,31 +105,29 @@ class MixedModelsTest {
     assertThat(typed("sweep-status", out.toString()).out()).contains(mixture);
     assertThat(out.resolve("status.json")).content().contains(mixture);
     for (String table : List.of("results.csv", "long.csv")) {
-      assertThat(column(table, "run.results")).startsWith("").endsWith(CURRENT);
-      assertThat(column(table, "run.version")).startsWith("0.3.0").endsWith(Version.number());
+      assertThat(column(table, "run.results")).startsWith("").endsWith("8");
+      assertThat(column(table, "run.version")).startsWith("0.3.0").endsWith("0.6.0");
     }
-    assertThat(Files.readAllLines(out.resolve("runs.jsonl")).get(19))
-        .contains("\"results\":" + CURRENT);
-    List<String> newRuns = Files.readAllLines(out.resolve("parts/1-of-1.jsonl")).subList(12, 21);
+    assertThat(Files.readAllLines(out.resolve("runs.jsonl")).get(19)).contains("\"results\":8");
 
-    assertThat(part("1/1", "--repeat-old").err())
-        .contains("repeating 10 old runs", "10 of 20 runs are already done");
+    assertThat(part("1/1", "--repeat-old").err()).contains("repeating 20 old runs");
 
-    assertThat(Files.readAllLines(out.resolve("parts/1-of-1.jsonl"))).containsAll(newRuns);
     assertOneModelAndNoDifference();
   }
 
   /** Commit 50d9aec2 made the first part. */
   @Test
-  void anOldPartThatANewPartHasJoinedIsRepeatedAlone() throws IOException {
+  void aNewPartJoinsAnOldOneOnlyIfThatIsRepeated() throws IOException {
     stored("1-of-2.jsonl");
-    part("2/2");
+    assertRefused("2/2", "1-of-2.jsonl");
+    assertThat(out.resolve("parts/2-of-2.jsonl")).doesNotExist();
+    part("2/2", "--repeat-old");
 
     JsonNode status = typed("sweep-status", out.toString(), "--format", "json").json();
     assertThat(status.get("models").findValuesAsText("results")).containsExactly("5", CURRENT);
-    assertThat(typed("report", out.toString()).out())
-        .contains("10 runs of model 5")
-        .doesNotContain("%");
+    Typed report = typed("report", out.toString());
+    assertThat(report.exitCode()).isEqualTo(2);
+    assertThat(report.err()).contains("runs of different builds", "--repeat-old");
 
     assertThat(part("2/2", "--repeat-old").err()).contains("no old runs");
     assertThat(part("1/2", "--repeat-old").err()).contains("repeating 10 old runs");
@@ -137,15 +162,13 @@ class MixedModelsTest {
   }
 
   @Test
-  void aPartOfAnotherBuildIsContinuedAndMergedWithANotice() throws IOException {
+  void aFinishedPartOfAnotherBuildStaysAsItIsWithANotice() throws IOException {
     partOfRelease040();
 
     assertThat(part("1/2").err())
         .contains("10 of 10 runs are already done", "Another build of Faultline made 10");
-    part("2/2");
-    Typed report = typed("report", out.toString());
-    assertThat(report.exitCode()).as(report.err()).isZero();
-    assertThat(report.out() + report.err()).contains("--repeat-old");
+    assertRefused("2/2", "1-of-2.jsonl");
+    part("2/2", "--repeat-old");
 
     assertThat(part("2/2", "--repeat-old").err()).contains("no old runs");
     assertThat(part("1/2", "--repeat-old").err()).contains("repeating 10 old runs");
@@ -163,5 +186,11 @@ class MixedModelsTest {
     assertThat(part("2/2", "--repeat-old").err()).contains("no old runs");
     part("1/2", "--repeat-old");
     assertOneModelAndNoDifference();
+  }
+
+  @Test
+  void storedRunsOfTwoBuildsAreCalledAMixture() {
+    assertThat(ThisBuild.notice(List.of(new ModelCounts.Model(8, 3, Map.of("a", 1, "b", 2)))))
+        .hasValueSatisfying(text -> assertThat(text).contains("mixes the runs of 2 builds"));
   }
 }

@@ -109,12 +109,10 @@ class SweepCommandTest {
             SweepReader.read(Files.writeString(directory.resolve("then.conf"), former).toString())
                 .definition());
 
-    Typed typed = run(file, out);
+    Typed typed = run(file, out, "--repeat-old");
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.err())
-        .contains("1 of 20 runs are already done", "as it was then", "results may differ");
-    assertThat(csv(out).get(1)).contains(",0.1.0-SNAPSHOT,").endsWith(",1,1");
+    assertThat(typed.err()).contains("repeating 1 old run", "as it was then");
     assertThat(csv(out))
         .hasSize(21)
         .last()
@@ -151,24 +149,21 @@ class SweepCommandTest {
 
   /** Commit 92b1ed8 was killed after the first point. */
   @Test
-  void aSweepThatTheReleasedProgramBeganIsGoneOnWith() throws IOException {
+  void aSweepThatAnotherBuildBeganGoesOnOnlyIfItsRunsAreRepeated() throws IOException {
     Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 10");
     Path out = withJournal("killed");
 
-    Typed typed = run(file, out);
+    Typed refused = run(file, out);
 
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.err()).contains("1 of 20 runs are already done", "results may differ");
-    assertThat(csv(out)).hasSize(21);
-    String mixture = "1 run of model 1, 19 runs of model " + Version.RESULTS;
-    assertThat(typed("report", out.toString()).out()).contains(mixture).doesNotContain("baseline");
-    assertThat(typed("sweep-status", out.toString()).out()).contains(mixture);
-    List<String> newRows = csv(out).stream().filter(row -> !row.endsWith(",1,1")).toList();
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err())
+        .contains(out + " has 1 run of another build", "--repeat-old")
+        .hasLineCount(2);
+    assertThat(typed("report", out.toString()).out()).contains("1 of 20 runs are done");
 
-    assertThat(run(file, out, "--repeat-old").err())
-        .contains("repeating 1 old run", "19 of 20 runs are already done");
+    assertThat(run(file, out, "--repeat-old").err()).contains("repeating 1 old run");
 
-    assertThat(csv(out)).hasSize(21).containsAll(newRows).noneMatch(row -> row.contains("0.1.0"));
+    assertThat(csv(out)).hasSize(21).noneMatch(row -> row.contains("0.1.0"));
     assertThat(Files.readAllLines(out.resolve("runs.jsonl"))).hasSize(20);
     assertThat(typed("report", out.toString()).out()).contains("baseline");
   }
@@ -518,7 +513,7 @@ class SweepCommandTest {
 
     assertThat(fewer.exitCode()).isEqualTo(2);
     assertThat(fewer.err())
-        .contains("seed 2 is no longer in the sweep, and 6 finished runs would be lost; choose")
+        .contains("seed 2 is no longer in the sweep, and 4 finished runs would be lost; choose")
         .hasLineCount(2);
     assertThat(typed("report", out.toString()).out())
         .isEqualTo(typed("report", fresh.toString()).out())
@@ -551,5 +546,70 @@ class SweepCommandTest {
         """);
 
     assertThat(typed("sweep-status", directory.toString()).out()).contains("stopped", "24 of 30");
+  }
+
+  @Test
+  void aValueWhoseRunsAllFailedIsCorrectedOrRemovedAndTheGoodRunsStay() throws IOException {
+    String form = "axes { readahead.scope = %s }, seeds = 2";
+    Path out = directory.resolve("out");
+    assertThat(run(sweep("s", form.formatted("[tsak, global, vam]")), out).exitCode()).isOne();
+    List<String> good = endsOfGoodRuns(out);
+
+    assertThat(run(sweep("s", form.formatted("[task, vam]")), out).err())
+        .contains("scope=tsak and readahead.scope=global are no", "2 finished runs would be lost");
+    assertThat(run(sweep("s", form.formatted("[tsak, global]")), out).err())
+        .contains("scope=vam is no longer in the sweep; dropping 2 failed runs", "0 are new");
+    Path file = sweep("s", form.formatted("[task, global]"));
+    Typed corrected = run(file, out);
+
+    assertThat(corrected.exitCode()).as(corrected.err()).isZero();
+    assertThat(corrected.err())
+        .contains("scope=tsak is no longer in the sweep; dropping 2 failed runs")
+        .contains("keeping 2 runs, and 2 are new");
+    assertThat(endsOfGoodRuns(out)).hasSize(4).containsAll(good);
+    Path fresh = directory.resolve("fresh");
+    run(file, fresh);
+    for (String name : List.of("results.csv", "long.csv", "status.json")) {
+      assertThat(out.resolve(name)).hasSameBinaryContentAs(fresh.resolve(name));
+    }
+  }
+
+  private static List<String> endsOfGoodRuns(Path out) throws IOException {
+    return Files.readAllLines(out.resolve("runs.jsonl")).stream()
+        .filter(line -> line.contains("\"recorded\""))
+        .map(line -> line.replaceFirst(".*endedAt\":\"([^\"]*).*", "$1"))
+        .toList();
+  }
+
+  /** A submitter leaves such a directory. */
+  @Test
+  void resultsWithoutAJournalAreNotReplacedByAnotherSweepOrBuild() throws IOException {
+    Path out = directory.resolve("out");
+    Path file = sweep("s", "seeds = 2");
+    run(file, out);
+    List<String> results = csv(out);
+    Files.move(out.resolve("journal"), directory.resolve("elsewhere"));
+    Path status = out.resolve("status.json");
+    String stored = Files.readString(status);
+
+    assertThat(run(sweep("t"), out).err()).contains("already has a different sweep: s (");
+    Files.delete(status);
+    assertThat(run(sweep("t"), out).err()).contains("different sweep", "2 runs in results.csv");
+    Files.delete(out.resolve(".faultline.sha256"));
+    Files.writeString(status, stored.replaceFirst("(\"builds\"\\s*:\\s*\\{\\s*\")", "$1x"));
+    assertThat(run(file, out).err()).contains("has 2 runs of another build");
+    assertThat(csv(out)).isEqualTo(results);
+  }
+
+  @Test
+  void aFinishedSweepOfAnotherBuildDoesNotGrowUnlessItIsRepeated() throws IOException {
+    Path out = withJournal("repeated");
+    Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 11");
+
+    Typed refused = run(file, out);
+
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err()).contains("has 20 runs of another build", "--repeat-old");
+    assertThat(run(file, out, "--repeat-old").err()).contains("repeating 20 old", "22 are new");
   }
 }

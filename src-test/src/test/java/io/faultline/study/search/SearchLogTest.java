@@ -47,13 +47,13 @@ class SearchLogTest {
   }
 
   @Test
-  void aLogOfAReleaseWithThisModelIsContinuedWithANotice() throws IOException {
+  void aLogWithoutABuildIsOfAnotherBuild() throws IOException {
     open(SETTINGS).append(List.of(new Line(1)));
     Files.writeString(file(), Files.readString(file()).replaceFirst(",\"build\":\"[^\"]*\"", ""));
 
-    open(SETTINGS).append(List.of(new Line(2)));
-
-    assertThat(open(SETTINGS).entries()).containsExactly(new Line(1), new Line(2));
+    assertThatThrownBy(() -> open(SETTINGS).append(List.of(new Line(2))))
+        .isInstanceOf(SearchLog.OtherBuild.class);
+    assertThat(open(SETTINGS).entries()).containsExactly(new Line(1));
     assertThat(open(SETTINGS).notice()).isPresent();
   }
 

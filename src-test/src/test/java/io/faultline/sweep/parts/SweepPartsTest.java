@@ -128,12 +128,13 @@ class SweepPartsTest {
   }
 
   @Test
-  void theUnfinishedPartsOfAnEarlierVersionAreResumedAndMerged() throws IOException {
+  void theUnfinishedPartsOfAnEarlierVersionAreRepeatedAndMerged() throws IOException {
     Files.createDirectories(out.resolve("parts"));
     Files.copy(Path.of("src/test/resources/released/parts/1-of-2.jsonl"), file("1-of-2"));
 
-    assertThat(part("2/2").err()).contains("results may differ");
-    assertThat(part("1/2").err()).contains("2 of 4 runs are already done", "results may differ");
+    assertThat(part("2/2").err()).contains("1-of-2.jsonl has 2 runs of another build");
+    assertThat(part("2/2", "--repeat-old").exitCode()).isZero();
+    assertThat(part("1/2", "--repeat-old").err()).contains("repeating 2 old runs");
     assertThat(report().out()).contains("8 runs");
   }
 
@@ -183,7 +184,7 @@ class SweepPartsTest {
     Files.writeString(file("2-of-2"), second);
 
     sweep(Files.readString(sweep).replace("[0, 3]", "[0, 2]"));
-    assertThat(part("1/2").err()).contains("are of different sweeps", "--fresh");
+    assertThat(part("1/2").err()).contains("different sweep: s", "4 finished runs would be lost");
     assertThat(part("2/2", "--fresh").err()).contains("discarded 4 runs of s");
     assertThat(report().err()).contains("1-of-2.jsonl and 2-of-2.jsonl are of different sweeps");
 
@@ -195,7 +196,7 @@ class SweepPartsTest {
   @Test
   void aPartNoticesThePartsOfAnotherSweep() throws IOException {
     parts("1/4");
-    sweep(Files.readString(sweep).replace("[0, 3]", "[0, 2]"));
+    sweep(Files.readString(sweep).replace("pages = 64", "pages = 60"));
 
     Typed refused = part("2/4");
 
@@ -499,8 +500,9 @@ class SweepPartsTest {
     Files.createDirectories(out.resolve("parts"));
     Files.copy(Path.of("src/test/resources/released/parts/2-of-3.jsonl"), file("2-of-3"));
 
-    parts("1/3", "3/3");
-    assertThat(part("2/3").err()).contains("2 of 6 runs are already done");
+    part("1/3", "--repeat-old");
+    part("3/3", "--repeat-old");
+    assertThat(part("2/3", "--repeat-old").err()).contains("repeating 2 old runs");
 
     assertThat(file("2-of-3")).content().contains("14,15,16");
     assertThat(file("1-of-3")).content().doesNotContain("14,15,16");
@@ -526,5 +528,50 @@ class SweepPartsTest {
     assertThat(part("1/2").err()).contains("4 of 4 runs are already done");
 
     assertThat(report().out()).contains("single");
+  }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @ValueSource(strings = {"[0, 2, 3]", "[0, 3]"})
+  void aValueWhoseRunsAllFailedIsCorrectedOrRemovedAndNoGoodRunIsRepeated(String values)
+      throws IOException {
+    String text = Files.readString(sweep);
+    sweep(text.replace("[0, 3]", "[0, 99, 3]"));
+    List.of("1/3", "2/3", "3/3").forEach(this::part);
+    report();
+    List<String> good = endsOfGoodRuns();
+    sweep(text.replace("[0, 3]", values));
+
+    assertThat(part("2/3").err())
+        .contains("page-cluster=99 is no longer in the sweep; dropping 2 failed runs");
+    assertThat(report().err()).contains("repeat the sweep command of each part");
+    parts("3/3", "2/3", "1/3");
+
+    assertSameAsALocalSweep();
+    assertThat(endsOfGoodRuns()).containsAll(good);
+    assertThat(good).hasSize(8);
+    assertThat(out.resolve("parts/earlier")).doesNotExist();
+  }
+
+  private List<String> endsOfGoodRuns() throws IOException {
+    return Files.readAllLines(out.resolve("runs.jsonl")).stream()
+        .filter(line -> line.contains("\"recorded\""))
+        .map(line -> line.replaceFirst(".*endedAt\":\"([^\"]*).*", "$1"))
+        .toList();
+  }
+
+  @Tag("integration")
+  @Test
+  void partsDoNotReplaceTheResultsOfAnotherSweepThatHasNoJournal() throws IOException {
+    parts("1/1");
+    Path parts = Files.move(out.resolve("parts"), directory.resolve("parts"));
+    sweep(Files.readString(sweep).replace("seeds = 4", "seeds = 1"));
+    typed("sweep", sweep.toString(), "--out", out.toString());
+    Files.move(out.resolve("journal"), directory.resolve("journal"));
+
+    assertThat(part("1/1").err()).contains("already has a whole sweep: s (");
+    Files.move(parts, out.resolve("parts"));
+    assertThat(report().err()).contains("already has a different sweep: s (");
+    assertThat(Files.readAllLines(out.resolve("results.csv"))).hasSize(3);
   }
 }

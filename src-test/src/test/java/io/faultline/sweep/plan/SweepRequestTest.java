@@ -41,11 +41,7 @@ class SweepRequestTest {
     SweepRequest.Choice choice = request.resumed(stored).orElseThrow();
 
     assertThat(choice.plan()).isEqualTo(stored);
-    assertThat(choice.notices())
-        .hasSize(2)
-        .last()
-        .asString()
-        .contains("(0.0) whose results may differ");
+    assertThat(choice.notices()).singleElement().asString().contains("as it was then");
     assertThatThrownBy(request::started)
         .isInstanceOf(ConfigError.class)
         .hasMessageContaining("hibernation.image");

@@ -95,12 +95,6 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
       if (!part.canContinue()) {
         listener.tell(Failures.oneLine(file + " is of another build, so its results are not used"));
       } else {
-        if (part.notice().isPresent()) {
-          listener.tell(
-              Failures.oneLine(
-                  file
-                      + " is of another build, whose results may differ; to repeat it, choose another --out directory"));
-        }
         screenings.addAll(part.entries());
       }
     }

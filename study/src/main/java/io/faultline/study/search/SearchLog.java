@@ -243,13 +243,9 @@ public final class SearchLog<E extends SearchLog.Numbered> {
             "this search was started by another build of Faultline, whose results may differ");
   }
 
-  /**
-   * Whether this build may continue from the log. One without a build ID is from a release, whose
-   * model number identifies its results.
-   */
+  /** Whether this build started the log, and so may add to it. */
   public boolean canContinue() {
-    return header.path(RESULTS).asInt() == Version.RESULTS
-        && header.path(BUILD).asText(Version.build()).equals(Version.build());
+    return notice().isEmpty();
   }
 
   /** What follows the {@link #notice} if the stored results are used. */

@@ -10,6 +10,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.output.Stamp;
 import io.faultline.study.output.Version;
+import io.faultline.sweep.Maker;
 import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.PointResult;
 import io.faultline.sweep.PointRow;
@@ -29,9 +30,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -150,6 +154,7 @@ public final class PartFile implements AutoCloseable {
   private @Nullable IOException writeFailure;
   private ModelCounts models = new ModelCounts();
   private int old;
+  private final Set<Maker> makers = new HashSet<>();
   private final BitSet done = new BitSet();
   private String[] metrics = {};
   private int failed;
@@ -339,6 +344,7 @@ public final class PartFile implements AutoCloseable {
       firstFailure = row.describeFailure();
     }
     models.add(inferred(run).results(), run.build(), 1);
+    makers.add(inferred(run).maker());
     old += run.states(ThisBuild.BUILD) ? 0 : 1;
   }
 
@@ -367,6 +373,7 @@ public final class PartFile implements AutoCloseable {
     done.clear();
     failed = 0;
     old = 0;
+    makers.clear();
     models = new ModelCounts();
     metrics = new String[0];
     header = first;
@@ -389,21 +396,67 @@ public final class PartFile implements AutoCloseable {
       channel.position(channel.size());
       return;
     }
-    Path temporary = path.resolveSibling("." + path.getFileName() + ".incomplete");
     PartFile stored = new PartFile(path, part, channel);
     stored.header = first;
     stored.headerIsDamaged = headerIsDamaged;
     stored.lines.next();
+    replace(
+        first,
+        () -> {
+          for (Line line = stored.next(); line != null; line = stored.next()) {
+            if (!withoutOld || line.run().states(ThisBuild.BUILD)) {
+              append(line.row(), line.run());
+            }
+          }
+        });
+  }
+
+  /** Replaces the file by one with another header and these runs, completely or not at all. */
+  void replace(Header first, Collection<Line> runs) throws IOException {
+    replace(
+        first,
+        () -> {
+          for (Line line : runs) {
+            append(line.row(), line.run());
+          }
+        });
+  }
+
+  private interface Filling {
+    void append() throws IOException;
+  }
+
+  private void replace(Header first, Filling runs) throws IOException {
+    Path temporary = temporary(path);
     try (FileChannel unused = channel) {
       channel = toWrite(temporary, part).channel;
       begin(first);
-      for (Line line = stored.next(); line != null; line = stored.next()) {
-        if (!withoutOld || line.run().states(ThisBuild.BUILD)) {
-          append(line.row(), line.run());
-        }
-      }
+      runs.append();
       sync();
       Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  private static Path temporary(Path file) {
+    return file.resolveSibling("." + file.getFileName() + ".incomplete");
+  }
+
+  /** Copies through this channel, because closing a second one would release the lock. */
+  void copyTo(Path target) throws IOException {
+    Path temporary = temporary(target);
+    try (FileChannel copy =
+        FileChannel.open(
+            temporary,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
+      for (long at = 0; at < channel.size(); ) {
+        at += channel.transferTo(at, channel.size() - at, copy);
+      }
+      copy.force(false);
+      Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(temporary);
     }
@@ -452,6 +505,10 @@ public final class PartFile implements AutoCloseable {
   /** How many of the runs do not state this program's build. */
   public synchronized int old() {
     return old;
+  }
+
+  synchronized Set<Maker> makers() {
+    return Set.copyOf(makers);
   }
 
   public synchronized List<ModelCounts.Model> models() {

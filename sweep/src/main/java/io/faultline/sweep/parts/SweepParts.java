@@ -7,14 +7,17 @@ import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Version;
+import io.faultline.sweep.Maker;
 import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.RowsPage;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
+import io.faultline.sweep.results.HeldSweep;
 import io.faultline.sweep.results.StatusFile;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
 import io.faultline.sweep.results.SweepResults;
+import io.faultline.sweep.results.ThisBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +40,11 @@ public final class SweepParts {
 
   private static final String REMOVE =
       "remove the files that do not belong, and run the missing parts";
+
+  private static final String REPEAT_OLD =
+      "to repeat only the old runs, add "
+          + ModelCounts.OPTION
+          + " to the sweep command of each part";
 
   /**
    * A part reads this many other headers, because a large job array cannot read all in each task.
@@ -61,7 +69,8 @@ public final class SweepParts {
       BitSet missing,
       BitSet unfinished,
       Map<Integer, String> damage,
-      List<ModelCounts.Model> models) {}
+      List<ModelCounts.Model> models,
+      Set<Maker> makers) {}
 
   /**
    * How far the parts are together.
@@ -149,7 +158,38 @@ public final class SweepParts {
     return Optional.empty();
   }
 
-  private Optional<PartFile.Header> header(Part part) {
+  /**
+   * Refuses more runs in a part if another build has made runs of one of the first others.
+   *
+   * @throws ConfigError that names the other part
+   */
+  public void checkBuild(Part own) {
+    for (Part part : parts.subList(0, Math.min(NEIGHBORS, parts.size()))) {
+      int old = part.equals(own) ? 0 : old(part);
+      if (old > 0) {
+        throw ThisBuild.mixing(file(directory, part), old);
+      }
+    }
+  }
+
+  /** It reads no further than the first run if this build made that one. */
+  private int old(Part part) {
+    try (PartFile file = PartFile.toRead(file(directory, part), part)) {
+      if (file.header().isPresent() && file.next() != null && file.old() > 0) {
+        file.skipRuns();
+      }
+      return file.old();
+    } catch (IOException | ConfigError unreadable) {
+      return 0; // The run of that part, or the merge, reports it.
+    }
+  }
+
+  /** The name of the sweep; empty if no part has begun. */
+  public Optional<String> name() {
+    return begun(parts.get(0)).map(header -> header.plan().name());
+  }
+
+  public Optional<PartFile.Header> header(Part part) {
     try (PartFile file = PartFile.toRead(file(directory, part), part)) {
       return file.header();
     } catch (IOException | ConfigError unreadable) {
@@ -204,12 +244,19 @@ public final class SweepParts {
     if (plan == null || survey.done() < plan.points()) {
       return Optional.of(incomplete(survey));
     }
+    // The parts that earlier releases have mixed are merged, and the report says so.
+    if (survey.makers().size() > 1 && !survey.makers().stream().allMatch(Maker::mixedBuilds)) {
+      throw new ConfigError(
+          "%s has runs of different builds of Faultline, whose results may differ\n%s"
+              .formatted(folder(directory), REPEAT_OLD));
+    }
     checkBeforeMerging(plan);
     try (SweepDirectory merged =
         SweepDirectory.take(directory)
             .orElseThrow(() -> new ConfigError("another process is merging " + directory))) {
       SweepStatus status = SweepStatus.atRest(plan, survey.done(), survey.failed());
       SweepResults.write(this::forEachRun, plan, status, checksum, merged, tell);
+      Correction.end(directory);
     } catch (IOException e) {
       throw ResultDirectory.unwritable(directory, e);
     }
@@ -228,6 +275,11 @@ public final class SweepParts {
           directory
               + " also has a sweep that was not run in parts\nmove its folder parts into another directory");
     }
+    Optional<HeldSweep> other =
+        HeldSweep.in(directory).filter(held -> !held.id().equals(plan.id()));
+    if (other.isPresent() && !wasMerged()) {
+      throw other.get().refusal("move its folder parts into another directory");
+    }
     try {
       ResultDirectory.at(directory.toString(), ResultFiles.SWEEP); // refuses the user's own files
     } catch (ConfigError e) {
@@ -240,6 +292,15 @@ public final class SweepParts {
           Failures.oneLine(e.getMessage())
               + "\nmerging reads the experiment, so run it where the parts were run",
           e);
+    }
+  }
+
+  /** Whether the results were made from parts, which --fresh or a correction has changed since. */
+  private boolean wasMerged() {
+    try {
+      return !SweepEvidence.partsIn(directory.resolve(SweepDirectory.STATUS)).isEmpty();
+    } catch (IOException missingOrDamaged) {
+      return false;
     }
   }
 
@@ -324,10 +385,10 @@ public final class SweepParts {
           new Part(header.part(), header.parts()),
           difference.get(),
           first.otherSweep(header).isEmpty()
-              ? "to repeat only the old runs, add "
-                  + ModelCounts.OPTION
-                  + " to the sweep command of each part"
-              : REMOVE);
+              ? REPEAT_OLD
+              : Correction.isUnderWay(directory)
+                  ? "repeat the sweep command of each part with the changed sweep file"
+                  : REMOVE);
     }
     accepted.putIfAbsent(header.plan().id(), header);
   }
@@ -341,6 +402,7 @@ public final class SweepParts {
     Map<String, PartFile.Header> accepted = new HashMap<>();
     Map<Integer, String> damage = new TreeMap<>();
     ModelCounts models = new ModelCounts();
+    Set<Maker> makers = new HashSet<>();
     int done = 0;
     int failed = 0;
     for (Part part : parts) {
@@ -355,6 +417,7 @@ public final class SweepParts {
         file.skipRuns();
         file.damage().ifPresent(what -> damage.put(part.number(), what));
         file.models().forEach(models::add);
+        makers.addAll(file.makers());
         missing.clear(part.number());
         unfinished.set(part.number(), file.done() < part.size(header.plan().points()));
         done += file.done();
@@ -370,7 +433,8 @@ public final class SweepParts {
         missing,
         unfinished,
         damage,
-        models.models());
+        models.models(),
+        makers);
   }
 
   private ConfigError mixed(Part one, Part other, String what, String remedy) {

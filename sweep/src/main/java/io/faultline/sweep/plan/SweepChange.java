@@ -72,9 +72,14 @@ final class SweepChange {
     return conflicts.stream().findFirst();
   }
 
-  /** Names the first value, seed or interleaving that the later sweep lacks. */
+  /** Names the values, seeds and interleavings that the later sweep lacks. */
   Optional<String> removed() {
-    return removed.stream().findFirst();
+    List<String> names = removed.stream().distinct().toList();
+    if (names.size() <= 1) {
+      return names.stream().findFirst().map(name -> name + " is no longer in the sweep");
+    }
+    String second = names.size() == 2 ? names.get(1) : (names.size() - 1) + " more";
+    return Optional.of(names.get(0) + " and " + second + " are no longer in the sweep");
   }
 
   /** It has a meaning only if there is no {@link #conflict}. */
@@ -111,7 +116,7 @@ final class SweepChange {
     for (Object value : before) {
       Integer place = free.remove(value);
       if (place == null) {
-        removed.add(prefix + value + " is no longer in the sweep");
+        removed.add(prefix + value);
       }
       places.add(Objects.requireNonNullElse(place, Renumbering.GONE));
     }

@@ -6,7 +6,6 @@ import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.MetricNames;
 import io.faultline.study.output.Checksums;
 import io.faultline.study.output.Version;
-import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.Renumbering;
 import io.faultline.sweep.SweepPlan;
 import java.security.MessageDigest;
@@ -15,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The sweep that the command line names. Decides whether it is one that a journal already has. */
 public final class SweepRequest {
 
-  private static final String REMEDY = "; " + ModelCounts.OPTION + " repeats only the old runs";
   private static final String OLD_PRESET =
       "a bundled preset or profile has changed since this sweep was started; using the"
           + " experiment as it was then";
@@ -34,15 +35,7 @@ public final class SweepRequest {
    *
    * @param notices what the user must be told about it
    */
-  public record Choice(SweepPlan plan, List<String> notices) {
-
-    /**
-     * The notices for a command that may repeat the old runs, and then needs no advice to do so.
-     */
-    public List<String> notices(boolean repeatsOld) {
-      return notices.stream().filter(notice -> !(repeatsOld && notice.endsWith(REMEDY))).toList();
-    }
-  }
+  public record Choice(SweepPlan plan, List<String> notices) {}
 
   /**
    * What has become of a stored sweep whose file has changed.
@@ -141,7 +134,7 @@ public final class SweepRequest {
     Optional<String> conflict =
         change
             .conflict()
-            .or(classes::difference)
+            .or(() -> stillNamed(classes, change.later()).difference())
             .or(() -> difference(SweepTraces.storedIn(plan.text()), stored));
     if (conflict.isPresent()) {
       return new Change(started(), Optional.empty(), conflict.get());
@@ -154,6 +147,22 @@ public final class SweepRequest {
         started(change.later(), notices),
         Optional.of(change.numbers()),
         change.removed().orElse(""));
+  }
+
+  /** A class that has left the sweep with its value may have changed, or be gone. */
+  private static SweepClasses stillNamed(SweepClasses stored, SweepSpec later) {
+    SortedMap<String, String> kept = new TreeMap<>(stored.fingerprints());
+    String definition = later.definition();
+    kept.keySet().removeIf(name -> !isNamedIn(definition, name));
+    return new SweepClasses(kept);
+  }
+
+  /** Whether a text has the name of a class as a word. */
+  public static boolean isNamedIn(String text, String name) {
+    String letter = "[\\p{L}\\p{N}_$.]";
+    return Pattern.compile("(?<!" + letter + ")" + Pattern.quote(name) + "(?!" + letter + ")")
+        .matcher(text)
+        .find();
   }
 
   private static Optional<String> difference(SweepTraces traces, SweepSpec stored) {
@@ -198,11 +207,8 @@ public final class SweepRequest {
           difference.get() + "\nrestore the trace to resume, or use --fresh to start again");
     }
     notices.addAll(unchecked(classes, stored));
-    String version = Version.number();
-    if (!plan.id().equals(id(stored, classes, traces))) {
-      version = plan.version();
-      notices.add(Version.resultsMayDiffer("sweep", version) + REMEDY);
-    }
+    String version =
+        plan.id().equals(id(stored, classes, traces)) ? Version.number() : plan.version();
     String text = current == null ? plan.text() : current.withNames(plan.text());
     return Optional.of(
         new Choice(new SweepPlan(plan.id(), plan.name(), version, plan.points(), text), notices));

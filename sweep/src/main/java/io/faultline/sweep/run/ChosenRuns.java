@@ -4,8 +4,10 @@ import io.faultline.sweep.Maker;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.RunOrder;
 import io.faultline.sweep.SweepPlan;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 
 /**
  * Runs only the plan that this process submits. A coordinator resumes its journal's plan at once,
@@ -30,6 +32,11 @@ record ChosenRuns(PointRunner runner, CompletableFuture<String> chosen) implemen
   @Override
   public RunOrder order(SweepPlan plan) {
     return runner.order(plan);
+  }
+
+  @Override
+  public IntFunction<List<String>> classes(SweepPlan plan) {
+    return runner.classes(plan);
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,6 +184,11 @@ public final class FetchingRunner implements PointRunner {
   @Override
   public RunOrder order(SweepPlan plan) {
     return emulation.order(plan);
+  }
+
+  @Override
+  public IntFunction<List<String>> classes(SweepPlan plan) {
+    return emulation.classes(plan);
   }
 
   @Override

@@ -11,9 +11,11 @@ import io.faultline.sweep.plan.SweepClasses;
 import io.faultline.sweep.plan.SweepTraces;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 
 /** Runs points on a node of a cluster, which may lack the classes or the traces of a sweep. */
 public final class NodeRunner implements PointRunner {
@@ -73,6 +75,11 @@ public final class NodeRunner implements PointRunner {
   @Override
   public RunOrder order(SweepPlan plan) {
     return emulation.order(plan);
+  }
+
+  @Override
+  public IntFunction<List<String>> classes(SweepPlan plan) {
+    return emulation.classes(plan);
   }
 
   @Override

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,11 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
   public RunOrder order(SweepPlan plan) {
     SweepSpec.Shape shape = SweepSpec.shape(plan.text());
     return new RunOrder(shape.axes(), shape.seeds(), shape.interleavings());
+  }
+
+  @Override
+  public IntFunction<List<String>> classes(SweepPlan plan) {
+    return new PointClasses(plan);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.faultline.sweep.PointRun;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.Renumbering;
 import io.faultline.sweep.RowsPage;
+import io.faultline.sweep.StoredPlan;
 import io.faultline.sweep.SubmitReply;
 import io.faultline.sweep.SweepJournal;
 import io.faultline.sweep.SweepPlan;
@@ -250,12 +251,36 @@ public final class SweepConnection implements AutoCloseable {
   }
 
   /**
-   * The plan of the latest sweep with this name in the journal.
+   * The plan of the sweep with this ID, or else of the latest that has this name or has grown from
+   * this ID.
    *
    * @throws UnwritableOutput if nobody answers
    */
-  public Optional<SweepPlan> stored(String name) {
-    return Optional.ofNullable(answer(system.find(name)).plan());
+  public Optional<SweepPlan> stored(String idOrName) {
+    return Optional.ofNullable(find(idOrName).plan());
+  }
+
+  /** That plan, and the builds of its runs. */
+  public StoredPlan find(String idOrName) {
+    return answer(system.find(idOrName));
+  }
+
+  /**
+   * Refuses to have runs made by another program than the one that the user has called.
+   *
+   * @throws ConfigError if the coordinator is of another build
+   */
+  public void checkBuild() {
+    if (!find("").maker().equals(emulation.maker())) {
+      throw new ConfigError(
+          "the cluster runs another build of Faultline, whose results may differ\nrestart its"
+              + " nodes with this build, or submit with theirs");
+    }
+  }
+
+  /** What messages call the journal. */
+  public String place() {
+    return place;
   }
 
   private <T> T answer(CompletionStage<T> question) {
@@ -313,11 +338,14 @@ public final class SweepConnection implements AutoCloseable {
   /**
    * Continues a stored sweep under another plan, with the runs that it has.
    *
+   * @param failed see {@link io.faultline.sweep.SweepMessage.Grow}
    * @throws UnwritableOutput if nobody answers
    */
-  public SubmitReply grow(SweepPlan from, SweepPlan plan, Renumbering numbers, boolean repeatOld) {
+  public SubmitReply grow(
+      SweepPlan from, SweepPlan plan, Renumbering numbers, int failed, boolean repeatOld) {
+    checkBuild();
     prepare(plan);
-    SubmitReply reply = answer(system.grow(from, plan, numbers, ThisBuild.BUILD, repeatOld));
+    SubmitReply reply = answer(system.grow(from, plan, numbers, failed, repeatOld));
     if (reply instanceof SubmitReply.Accepted) {
       begun(plan);
     }
