@@ -102,8 +102,7 @@ class HuntCommandTest {
   }
 
   @Test
-  void aHuntOfAnotherBuildIsShownWithANoticeAndOnlyThePartsOfAReleaseOfThisModelAreUsed()
-      throws IOException {
+  void aHuntOfAnotherBuildIsShownWithANoticeAndItsPartsAreNotUsed() throws IOException {
     Path released = Path.of("src/test/resources/released/0.4.0/search.jsonl");
     Path log = Files.copy(released, directory.resolve("search.jsonl"));
     String[] command =
@@ -122,7 +121,7 @@ class HuntCommandTest {
     Files.delete(log);
     Files.writeString(
         part, Files.readString(part).replace("\"results\":6", "\"results\":" + Version.RESULTS));
-    assertThat(typed(command).err()).contains("may differ", "have screened");
+    assertThat(typed(command).err()).contains("not used").doesNotContain("have screened");
 
     Files.delete(log);
     String edited = Files.readString(part).replaceFirst("\"results\":", "\"build\":\"x\",$0");
