@@ -14,6 +14,7 @@ import io.faultline.app.console.ScaleOption;
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Json;
+import io.faultline.study.output.OwnerOnly;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
@@ -24,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -275,7 +275,7 @@ public final class AdviseCommand implements Callable<Integer> {
       Path file = Path.of("this-machine" + (number == 1 ? "" : "-" + number) + ".conf");
       try {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-          return Files.write(file, bytes, StandardOpenOption.CREATE_NEW);
+          return OwnerOnly.create(file, experiment);
         }
         if (Files.isRegularFile(file) && Arrays.equals(bytes, Files.readAllBytes(file))) {
           return file;

@@ -2,7 +2,7 @@ package io.faultline.app.command;
 
 import io.faultline.admin.snapshot.Snapshot;
 import io.faultline.config.ConfigError;
-import io.faultline.study.output.PrivateFile;
+import io.faultline.study.output.OwnerOnly;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ShellWords;
 import java.io.IOException;
@@ -151,7 +151,7 @@ public final class SnapshotCommand implements Callable<Integer> {
 
   private static void write(Path file, String text) {
     try {
-      PrivateFile.create(file, text);
+      OwnerOnly.create(file, text);
     } catch (IOException e) {
       throw ResultDirectory.unwritable(file, e);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class SweepClassesTest {
 
   private static final String OPTION =
-      "; with --key and --accept-files, a node fetches it from the submitter";
+      "; with --accept-files, a node fetches it from the submitter";
 
   private static final String JARS = "src/test/resources/released/heuristics/";
 

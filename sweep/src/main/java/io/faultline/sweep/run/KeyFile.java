@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
+import io.faultline.study.output.OwnerOnly;
 import io.faultline.study.output.ShellWords;
 import io.faultline.sweep.ClusterKey;
 import io.faultline.sweep.KeyExpiry;

@@ -21,7 +21,7 @@ import java.util.function.IntFunction;
 public final class NodeRunner implements PointRunner {
 
   private static final String OPTION =
-      "; with --key and --accept-files, a node fetches it from the submitter";
+      "; with --accept-files, a node fetches it from the submitter";
 
   private static final String RESTART =
       ". The node needs a restart, because the stuck thread keeps running there";

@@ -1,6 +1,7 @@
 package io.faultline.sweep.run;
 
 import io.faultline.config.ConfigError;
+import io.faultline.study.output.OwnerOnly;
 import io.faultline.sweep.ClusterKey;
 import java.io.IOException;
 import java.nio.file.Files;

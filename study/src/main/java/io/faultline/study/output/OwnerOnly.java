@@ -1,9 +1,14 @@
-package io.faultline.sweep.run;
+package io.faultline.study.output;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -14,6 +19,9 @@ public final class OwnerOnly {
   private static final Set<PosixFilePermission> OWNER =
       Set.copyOf(PosixFilePermissions.fromString("rwx------"));
 
+  private static final FileAttribute<?> FILE =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
   private OwnerOnly() {}
 
   /** Creates a directory and its missing parents. Those that exist stay as they are. */
@@ -23,11 +31,29 @@ public final class OwnerOnly {
     }
   }
 
+  /**
+   * Creates a file with mode 0600, and removes it again if it cannot be completed.
+   *
+   * @throws java.nio.file.FileAlreadyExistsException if the name is taken
+   */
+  public static Path create(Path file, String text) throws IOException {
+    OutputStream out =
+        Channels.newOutputStream(
+            Files.newByteChannel(
+                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), FILE));
+    try (out) {
+      out.write(text.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      Files.delete(file);
+      throw e;
+    }
+    return file;
+  }
+
   /** Creates an empty file, or restricts the one that exists. */
   public static void createOrRestrict(Path file) throws IOException {
     try {
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.createFile(file, FILE);
     } catch (FileAlreadyExistsException present) {
       restrict(file);
     }
@@ -41,7 +67,7 @@ public final class OwnerOnly {
     }
   }
 
-  static boolean holdsFor(Path path) throws IOException {
+  public static boolean holdsFor(Path path) throws IOException {
     return OWNER.containsAll(Files.getPosixFilePermissions(path));
   }
 }
