@@ -46,8 +46,8 @@ public record Goal(Kind kind, String process, Predicate<String> counts, List<Str
   /** A kill that defeats the goal weighs more than any time. */
   private static final double KILL = 1000;
 
-  /** A setting that kills one more of the other processes must make up for twice the wait time. */
-  private static final double OTHER_KILL = Math.log(2);
+  /** No gain in time makes up for a new kill of another process, but saving the named one does. */
+  private static final double OTHER_KILL = KILL / 10;
 
   /** This share of a process's own time is added to its wait: less is within the model error. */
   private static final double NEGLIGIBLE = ModelError.MEASURED.median();

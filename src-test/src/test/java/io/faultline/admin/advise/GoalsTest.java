@@ -92,7 +92,8 @@ class GoalsTest {
   }
 
   @Test
-  void killingTheProcessIsNeverAGainAndAnotherKillHasAPrice() throws InterruptedException {
+  void aNewKillOfAnotherProcessIsWorseThanAnyWaitButBetterThanKillingTheNamedOne()
+      throws InterruptedException {
     Goal goal = new Goal(Goal.Kind.RESPONSIVE, "p", "p"::equals);
     Experience slow = run("push-out = true, devices.d.model = hard-disk");
     Experience dead = run("groups.front { memory-max = 1MiB, swap-max = 0 }");
@@ -101,7 +102,9 @@ class GoalsTest {
 
     Experience other = run(HOG.formatted(2000));
     assertThat(goal.cost(other, Set.of("hog"))).isEqualTo(goal.measure(other));
-    assertThat(goal.cost(other, Set.of())).isEqualTo(goal.measure(other) + Math.log(2));
+    assertThat(goal.cost(other, Set.of()))
+        .isGreaterThan(Goal.measure(Long.MAX_VALUE, 0))
+        .isLessThan(goal.cost(dead, Set.of("p")));
   }
 
   @Test
