@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplacementTest {
 
@@ -79,6 +81,51 @@ class ReplacementTest {
     assertThat(directory.resolve("vmstat.~2~")).hasContent(text(2));
     assertThat(directory.resolve("vmstat")).hasContent(text(3));
     assertThat(notes).hasSize(2);
+  }
+
+  private static String longTable(String row) {
+    return "workload,settings,seed,metric,unit,value,interleaving,version,format\n" + row + "\n";
+  }
+
+  private void write(ResultFiles kind, String name, String content, String row) {
+    ResultDirectory.at(directory.toString(), kind)
+        .write(Map.of(name, content, "long.csv", longTable(row)), notes::add);
+  }
+
+  private void sweep(String row) {
+    write(ResultFiles.SWEEP, "results.csv", "run.point,run.format\n" + row + "\n", row);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          COMPARE | compare.json | { "experiment" : "trap", "seeds" : 2 }
+          TABLE   | table.json   | { "seeds" : 2, "interleavings" : 1 }
+          CURVE   | curve.json   | { "title" : "Trap", "experiment" : "trap" }
+          """)
+  void aSweepBacksUpTheLongTableOfAnotherCommand(ResultFiles kind, String name, String json) {
+    write(kind, name, json, "other");
+    sweep("small");
+    write(kind, name, json, "other");
+    sweep("grown");
+
+    assertThat(directory.resolve("long.csv.~1~")).hasContent(longTable("other"));
+    assertThat(directory.resolve("long.csv.~2~")).hasContent(longTable("small"));
+    assertThat(directory.resolve("long.csv.~3~")).hasContent(longTable("other"));
+    assertThat(directory.resolve("long.csv")).hasContent(longTable("grown"));
+    assertThat(directory).isDirectoryNotContaining("glob:**/results.csv.~*");
+    assertThat(notes).hasSize(3);
+  }
+
+  @Test
+  void aSweepThatGrowsInItsOwnDirectoryMakesNoBackup() {
+    sweep("small");
+    sweep("grown");
+
+    assertThat(directory.toFile().list()).containsOnly("results.csv", "long.csv", Checksums.FILE);
+    assertThat(notes).isEmpty();
   }
 
   @Test

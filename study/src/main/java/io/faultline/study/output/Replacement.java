@@ -139,8 +139,10 @@ public final class Replacement implements AutoCloseable {
     if (lost.isEmpty()) {
       backUp(unverified, "no checksum shows whether they were edited", tell);
     } else {
-      Set<Path> earlier = new TreeSet<>(differing);
+      Set<Path> earlier = new TreeSet<>(lost);
+      earlier.addAll(unverified);
       if (results.isWrittenAtOnce()) {
+        earlier.addAll(differing);
         earlier.addAll(results.resultIn(directory));
         obsolete = earlier.stream().filter(file -> !files.contains(file)).toList();
       }

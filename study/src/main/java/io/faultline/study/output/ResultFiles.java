@@ -266,11 +266,19 @@ public enum ResultFiles {
   /**
    * Whether an old file has results that a new one with other bytes lacks. Runs are reproducible,
    * so this tells studies apart by whatever matters, be it a setting, a class or the build. A sweep
-   * decides by its plan instead, and a test draws its story anew each time.
+   * decides by its plan instead, except for a long table that may be another command's. A test
+   * draws its story anew each time.
    */
   boolean isOfAnotherStudy(Path old, Path replacement) throws IOException {
+    if (this == SWEEP) {
+      Path directory = old.resolveSibling("");
+      return adds(old)
+          && (!Files.exists(directory.resolve("results.csv"))
+              || COMPARE.hasData(directory)
+              || CURVE.hasData(directory));
+    }
     if (!isWrittenAtOnce()) {
-      return this != SWEEP && this != STORY;
+      return this != STORY;
     }
     if (name(old).endsWith(".json")) {
       return !essentials(old).equals(essentials(replacement));
