@@ -91,6 +91,14 @@ class UserKeyTest {
   }
 
   @Test
+  void aDirectoryInPlaceOfTheKeyIsToBeDeleted() throws IOException {
+    Path file = Files.createDirectories(home.resolve(".config/faultline/cluster.key"));
+
+    assertThatThrownBy(() -> inHome().read(Instant.now()))
+        .hasMessageContainingAll(file.toString(), "delete it to get a new one");
+  }
+
+  @Test
   void aDamagedKeyIsNamedAndKept() throws IOException {
     Path directory = Files.createDirectories(home.resolve(".config/faultline"));
     Path file = Files.writeString(directory.resolve("cluster.key"), "half");

@@ -134,14 +134,14 @@ public final class KeyFile {
    * @throws ConfigError if it is unusable or not private; the message continues the file's name
    */
   public static ClusterKey read(Path file, Instant now) {
+    if (Files.isDirectory(file)) {
+      throw new ConfigError("is a directory; name a file, such as " + file.resolve("cluster.key"));
+    }
     return read(file, now, COPY);
   }
 
   /** The remedy is for a file that is missing or is no key. */
   static ClusterKey read(Path file, Instant now, String remedy) {
-    if (Files.isDirectory(file)) {
-      throw new ConfigError("is a directory; name a file, such as " + file.resolve("cluster.key"));
-    }
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
         throw foreign(remedy);
