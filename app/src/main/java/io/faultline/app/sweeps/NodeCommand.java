@@ -19,11 +19,11 @@ import io.faultline.sweep.run.NodeRunner;
 import io.faultline.sweep.run.PointEmulation;
 import io.faultline.sweep.run.Protection;
 import io.faultline.sweep.run.SweepConnection;
+import io.faultline.trace.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -360,7 +360,7 @@ public final class NodeCommand implements Callable<Integer> {
       opened =
           url == null
               ? SweepJournal.inDirectory(ResultDirectory.path(dir))
-              : SweepJournal.at(url, password());
+              : SweepJournal.at(url, password(passwordFile));
     } catch (IllegalArgumentException e) {
       throw new ConfigError("--journal: " + e.getMessage(), e);
     }
@@ -385,12 +385,11 @@ public final class NodeCommand implements Callable<Integer> {
     }
   }
 
-  private String password() {
-    String file = passwordFile;
+  static String password(@Nullable String file) {
     if (file == null) {
       return Objects.requireNonNullElse(System.getenv(PASSWORD), "");
     }
-    try (BufferedReader lines = Files.newBufferedReader(ResultDirectory.path(file))) {
+    try (BufferedReader lines = TextFile.open(ResultDirectory.path(file))) {
       return Objects.requireNonNullElse(lines.readLine(), "");
     } catch (IOException e) {
       throw new ConfigError(
