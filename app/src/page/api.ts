@@ -96,7 +96,7 @@ export type CaptureAnswer = {
   }[];
   /** Null if the run has other settings than the captured ones. */
   advice: {
-    best: { commands: string[]; undo: string[] } | null;
+    best: { commands: string[]; undo: string[]; needsReboot?: boolean } | null;
     tried: { setting: string; waitChange: number; timeChange: number; grade?: Grade }[];
   } | null;
   lacks: string[];

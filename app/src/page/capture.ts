@@ -11,8 +11,10 @@ export function captureDetails({ groups, advice, lacks }: CaptureAnswer): HTMLEl
   const steps = best
     ? [
         copyable(
-          h("h3", {}, "Try it"),
-          "Run this as root. It lasts until the next boot.",
+          h("h3", {}, best.needsReboot ? "Apply it" : "Try it"),
+          best.needsReboot
+            ? "Run this as root, and then reboot."
+            : "Run this as root. It lasts until the next boot.",
           "the commands",
           best.commands.join("\n"),
         ),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.config.ConfigError;
 import io.faultline.config.OwnClasses;
 import io.faultline.config.sweep.SweepReader;
+import io.faultline.config.sweep.SweepSpec;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.run.NodeRunner;
@@ -113,19 +114,26 @@ class SweepClassesTest {
   }
 
   @Test
+  void aSweepDoesNotStartWithoutItsClass() throws Exception {
+    SweepRequest request = SweepRequest.read(sweep("released.Counting", ""), true);
+
+    assertThatThrownBy(request::started)
+        .hasMessage("class released.Counting is not on the class path; add it with --class-path");
+  }
+
+  @Test
   void aSweepThatWasStartedWithoutChecksumsResumesWithANotice() throws Exception {
     String sweep = sweep("released.Counting", "");
-    SweepRequest.Choice unchecked = SweepRequest.read(sweep, true).started();
-    assertThat(unchecked.plan().text()).isEqualTo(SweepReader.read(sweep).text());
-    assertThat(new NodeRunner(new PointEmulation()).unfitFor(unchecked.plan()))
-        .contains("class released.Counting is not on the class path; add it with --class-path");
-    assertThat(unchecked.notices()).singleElement().asString().contains("not on the class path");
+    String absent = "class released.Counting is not on the class path; add it with --class-path";
+    SweepSpec spec = SweepReader.read(sweep);
+    SweepPlan unchecked =
+        new SweepPlan("old", SweepReader.name(sweep), "0.1.0", spec.points(), spec.text());
+    assertThat(new NodeRunner(new PointEmulation()).unfitFor(unchecked)).contains(absent);
 
     OwnClasses.use("test", JARS + "92b1ed8.jar");
-    SweepRequest.Choice resumed =
-        SweepRequest.read(sweep, true).resumed(unchecked.plan()).orElseThrow();
+    SweepRequest.Choice resumed = SweepRequest.read(sweep, true).resumed(unchecked).orElseThrow();
 
-    assertThat(resumed.plan()).isEqualTo(unchecked.plan());
+    assertThat(resumed.plan()).isEqualTo(unchecked);
     assertThat(resumed.notices()).singleElement().asString().contains("has no checksum of class");
   }
 

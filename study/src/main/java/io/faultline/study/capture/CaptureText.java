@@ -170,7 +170,7 @@ public final class CaptureText {
     Change change = best.get().prediction().change();
     if (change.needsScripts() && !all) {
       return Sentences.of(
-          "To get the commands as %s and undo.sh, run 'faultline advise --out DIR' with this capture. --all prints them."
+          "The commands are long, so 'faultline advise --out DIR' writes them to %s and undo.sh, and only --all prints them."
               .formatted(fileOf(change)));
     }
     return Section.of(

@@ -184,7 +184,8 @@ record HostArea(Capture capture, Experiment captured, int number) {
             .formatted(used(areas).map(Sizes::inWords).orElse("the whole area")));
     cautions.addAll(placeholders(areas));
     if (areas.stream().anyMatch(area -> area.field("discard").isEmpty())) {
-      cautions.add("If /etc/fstab has a discard option, add it to the last lines of each script.");
+      cautions.add(
+          "If /etc/fstab has a discard option, append --discard to the line set_rotational at the end of each script.");
     }
     if (areas.get(0).swapoffReadsFlag()) {
       cautions.add("After a reboot, capture again first.");

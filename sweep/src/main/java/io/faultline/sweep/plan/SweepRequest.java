@@ -104,17 +104,16 @@ public final class SweepRequest {
   }
 
   private Choice started(SweepSpec sweep, List<String> further) {
+    // Without its checksum, nodes could run different code under one name.
+    List<String> missing = SweepClasses.missing(sweep);
+    if (!missing.isEmpty()) {
+      throw new ConfigError(SweepClasses.absent(missing.get(0)));
+    }
     SweepClasses classes = SweepClasses.namedIn(sweep.definition());
     SweepTraces traces = SweepTraces.namedIn(sweep);
     String text = traces.addedTo(classes.addedTo(sweep.text()));
     List<String> notices = new ArrayList<>(sweep.notes());
     notices.addAll(further);
-    for (String name : SweepClasses.missing(sweep)) {
-      notices.add(
-          "class "
-              + name
-              + " is not on the class path, so Faultline cannot check that all runs use the same code");
-    }
     return new Choice(
         new SweepPlan(id(sweep, classes, traces), name(), Version.number(), sweep.points(), text),
         notices);
