@@ -353,13 +353,14 @@ public final class ExperimentReader {
     if (Schedule.isStated(keys) || keys.hasPath(Observed.KEY)) {
       keys = orderedByDefault(Order.NAMES).layered(); // both rely on the order of the names
     }
-    Config completed = schema.completed(keys);
+    Config completed = schema.completed(FormerDefaults.filledIn(keys, origin.reference()));
     Section stated = new Section(completed.root(), schema, survey);
     if (stated.has(KubeletSpec.KEY)) {
       completed = completed.withFallback(new ExperimentAssembly(stated).kubeletDefaults());
     }
     Section root = new Section(completed.root(), schema, survey);
     SysctlNames.refuseOthers(root);
+    FormerDefaults.check(root);
     Experiment experiment = new ExperimentAssembly(root).experiment(name);
     List<String> selected = experiment.userClasses();
     boolean hasParameters = root.has(ParameterReader.KEY);

@@ -2,6 +2,7 @@ package io.faultline.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.faultline.config.hocon.Node;
@@ -67,6 +68,21 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
     return noisy.equals(experiment.devices())
         ? Optional.empty()
         : Optional.of(experiment.withDevices(noisy));
+  }
+
+  /** The keys of an experiment, with {@code spread = 0} for each drive that states no variation. */
+  static Config constantUnlessStated(Config experiment) {
+    Config keys = experiment;
+    if (experiment.root().get("devices") instanceof ConfigObject devices) {
+      for (String name : devices.keySet()) {
+        if (devices.get(name) instanceof ConfigObject device && statedIn(device).isEmpty()) {
+          keys =
+              keys.withValue(
+                  ConfigUtil.joinPath("devices", name, SPREAD), ConfigValueFactory.fromAnyRef(0));
+        }
+      }
+    }
+    return keys;
   }
 
   /** The spread that a device's keys state, or that its percentiles imply. */

@@ -102,7 +102,7 @@ public final class BundledFiles {
 
   /** The content of reference.conf. */
   public Config reference() {
-    return Schema.reference(text(Schema.REFERENCE, Schema::values));
+    return Schema.reference(text(Schema.REFERENCE, () -> Schema.values(stored)));
   }
 
   /** The texts that were read, by their keys. */

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
+import io.faultline.config.FormerDefaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,18 +61,25 @@ public final class Schema {
         text, ConfigParseOptions.defaults().setOriginDescription(REFERENCE));
   }
 
-  /** This version's defaults on one line, without comments. */
-  static String values() {
-    return CURRENT.root().render(ConfigRenderOptions.concise());
+  /**
+   * This version's defaults on one line, without comments.
+   *
+   * @param former whether they stand in for those of a release that stored none
+   */
+  static String values(boolean former) {
+    return (former ? CURRENT.withoutPath(FormerDefaults.KEY) : CURRENT)
+        .root()
+        .render(ConfigRenderOptions.concise());
   }
 
   /**
    * The {@link #values} of any version. Keys that were added since have this version's default,
-   * except that a version without {@code order} went by names.
+   * except that a version without {@code order} went by names, and one without {@code defaults-of}
+   * had the {@link FormerDefaults}.
    */
   static Config reference(String values) {
     return withoutNewCosts(parsed(values))
-        .withFallback(parsed("order = names"))
+        .withFallback(parsed("order = names, " + FormerDefaults.SELECTED))
         .withFallback(CURRENT);
   }
 

@@ -3,6 +3,7 @@ package io.faultline.validation.record;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import java.io.IOException;
@@ -149,7 +150,11 @@ public final class BatchRecorder {
       guest.check(ofKernel.get(0));
       runs.add(ofKernel);
     }
-    return new Job(directory, baseline.orderedByDefault(read.order()), runs, new ArrayList<>());
+    return new Job(
+        directory,
+        FormerDefaults.toStore(baseline.orderedByDefault(read.order())),
+        runs,
+        new ArrayList<>());
   }
 
   /**

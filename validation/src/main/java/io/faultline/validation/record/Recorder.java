@@ -3,6 +3,7 @@ package io.faultline.validation.record;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.Kernel;
 import io.faultline.config.Release;
 import io.faultline.study.output.Figures;
@@ -151,7 +152,9 @@ public final class Recorder {
         watcher.planned(runs, boots.size());
       }
       return boot(
-          scripts, baseline.orderedByDefault(baseline.read().order()), List.copyOf(boots.values()));
+          scripts,
+          FormerDefaults.toStore(baseline.orderedByDefault(baseline.read().order())),
+          List.copyOf(boots.values()));
     } catch (IOException e) {
       throw new GuestFailure("cannot write the guest's temporary files: " + e.getMessage(), e);
     } catch (InterruptedException e) {

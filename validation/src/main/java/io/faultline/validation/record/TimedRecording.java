@@ -6,6 +6,7 @@ import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.FolioSpec;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.KernelVersion;
 import io.faultline.config.Order;
 import io.faultline.device.Flash;
@@ -109,7 +110,7 @@ public record TimedRecording(
 
   /** A recording states its order, unless its recorder knew only the order of the names. */
   private ExperimentReader stated(TimedRun run) {
-    return Setting.apply(experiment, run.setting())
+    return Setting.apply(FormerDefaults.ofStored(experiment), run.setting())
         .orderedByDefault(Order.NAMES)
         .seed(run.seed())
         .set("kernel=\"" + KernelVersion.named(run.kernel()).kernel() + "\"");

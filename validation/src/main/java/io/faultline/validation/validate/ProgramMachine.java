@@ -5,6 +5,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.CpuScheduler;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.Interleaving;
 import io.faultline.config.Order;
 import io.faultline.trace.Trace;
@@ -78,6 +79,7 @@ final class ProgramMachine {
    */
   Experiment experiment(long seed, Interleaving interleaving) {
     return ExperimentReader.text(row.runId(), text())
+        .set(FormerDefaults.SELECTED)
         .orderedByDefault(Order.NAMES)
         .seed(seed)
         .interleaving(interleaving)

@@ -4,6 +4,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.InitialReadahead;
 import io.faultline.config.Interleaving;
 import io.faultline.config.KernelRule;
@@ -112,6 +113,7 @@ final class RecordedMachine {
    */
   Experiment experiment(InitialReadahead start, long seed, Interleaving interleaving) {
     return ExperimentReader.text(row.runId(), text(start, seed))
+        .set(FormerDefaults.SELECTED)
         .orderedByDefault(Order.NAMES)
         .seed(seed)
         .interleaving(interleaving)
