@@ -48,9 +48,7 @@ public final class MachineMetrics {
     all.put("slowest", MachineMetrics::time);
     all.put("throughput", MachineMetrics::throughput);
     all.put("fault-latency", MachineMetrics::faultLatency);
-    all.put(
-        "hit-ratio",
-        run -> ratio(counter(run, VmstatItem.SWAP_RA_HIT), counter(run, VmstatItem.SWAP_RA)));
+    all.put("hit-ratio", MachineMetrics::hitRatio);
     all.put("kills", run -> run.killed().size());
     all.put("pressure", run -> share(run.pressure().machine().some().totalNanos(), run));
     all.put("pressure.fullShare", run -> share(run.pressure().machine().full().totalNanos(), run));
@@ -136,6 +134,12 @@ public final class MachineMetrics {
     Histogram faults = new Histogram(3);
     run.tasks().forEach(task -> faults.add(task.record().faultLatency()));
     return faults.getTotalCount() == 0 ? Double.NaN : faults.getMean();
+  }
+
+  private static double hitRatio(MachineReport run) {
+    return Double.isNaN(counter(run, VmstatItem.SWAP_RA_HIT))
+        ? Double.NaN
+        : ratio((double) run.ledger().usedReadahead(), (double) run.ledger().usableReadahead());
   }
 
   private static double counter(MachineReport run, VmstatItem item) {

@@ -226,6 +226,21 @@ public final class LedgerReport {
     return after.use[lane.ordinal()][row] - before.use[lane.ordinal()][row];
   }
 
+  /** The pages that were read ahead in the phase, or before it and still untouched at its start. */
+  public long usableReadahead() {
+    return IntStream.range(0, rows.names().size())
+        .mapToLong(row -> readAhead(row) + before.untouched[row])
+        .sum();
+  }
+
+  /**
+   * Those of {@link #usableReadahead} that had a hit. The kernel's {@code swap_ra_hit} can be
+   * higher, because it also counts faults on flagged pages that no window has read.
+   */
+  public long usedReadahead() {
+    return after.usedPages - before.usedPages;
+  }
+
   /** Pages that a row read ahead for nothing: dropped, or untouched at the end. */
   public long wastedReadahead(int row) {
     return dropped(row) + untouched(row);

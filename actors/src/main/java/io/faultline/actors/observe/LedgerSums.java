@@ -7,6 +7,7 @@ public final class LedgerSums {
   final SparseMatrix earnedBySpentBy = new SparseMatrix();
   final SparseMatrix providedBySpentBy = new SparseMatrix();
   long uncounted;
+  long usedPages;
   final long[] earned;
   final long[] provided;
   final long[] forgottenByEarner;
@@ -46,6 +47,7 @@ public final class LedgerSums {
         use[lane.ordinal()][row] += used.pages(task, lane);
       }
       untouched[row] += used.untouched(task);
+      usedPages += used.used(task);
     }
     return this;
   }

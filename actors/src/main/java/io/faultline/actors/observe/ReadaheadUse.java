@@ -23,7 +23,8 @@ public final class ReadaheadUse {
 
   private static final int LANES = Lane.values().length;
   private static final int TOUCHED = LANES;
-  private static final int COUNTS = LANES + 1;
+  private static final int HIT = LANES + 1;
+  private static final int COUNTS = LANES + 2;
 
   private long[] counts = new long[COUNTS];
   private final TimeBuckets inTime = new TimeBuckets();
@@ -60,10 +61,20 @@ public final class ReadaheadUse {
     }
   }
 
-  /** A page that was read ahead is mapped. */
-  public void touched(int task) {
+  /**
+   * A page that was read ahead is mapped.
+   *
+   * @param hit whether a lookup has counted it as a hit
+   */
+  public void touched(int task, boolean hit) {
     room(task);
     counts[task * COUNTS + TOUCHED]++;
+    counts[task * COUNTS + HIT] += hit ? 1 : 0;
+  }
+
+  /** The pages that a task read ahead, and that were mapped after a hit. Each counts once. */
+  long used(int task) {
+    return count(task, HIT);
   }
 
   /** A page that was read ahead leaves the swap cache, and nobody has touched it. */

@@ -404,7 +404,7 @@ public final class SlotTable {
     int flags = part[row + FLAGS];
     part[row + FLAGS] = (flags & ~UNTOUCHED) | MAPPED;
     if ((flags & UNTOUCHED) != 0) {
-      use.touched(readerIn(flags));
+      use.touched(readerIn(flags), (flags & READAHEAD) == 0);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.faultline.actors.observe.Measured;
@@ -211,10 +212,12 @@ final class MetricCatalog {
   }
 
   private void addComponent(Place parent, RecordComponent component) {
-    if (component.getType() == Evidence.class || component.getType() == CaptureAnswer.class) {
+    Method accessor = component.getAccessor();
+    if (component.getType() == Evidence.class
+        || component.getType() == CaptureAnswer.class
+        || accessor.isAnnotationPresent(JsonIgnore.class)) {
       return;
     }
-    Method accessor = component.getAccessor();
     JsonProperty renamed = accessor.getAnnotation(JsonProperty.class);
     Place place =
         accessor.isAnnotationPresent(JsonUnwrapped.class)

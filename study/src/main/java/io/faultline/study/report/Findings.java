@@ -150,8 +150,8 @@ public final class Findings {
       sentences.add("No pages were read ahead.");
       return sentences;
     }
-    sentences.add(
-        used(summary.counter(VmstatItem.SWAP_RA), summary.counter(VmstatItem.SWAP_RA_HIT)));
+    LedgerSummary.Use use = summary.ledger().use();
+    sentences.add(used(use.usable(), use.used()));
     return sentences;
   }
 

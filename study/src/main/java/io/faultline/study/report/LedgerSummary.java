@@ -5,6 +5,7 @@ import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.actors.observe.LedgerRows;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param rows task by task, then swapoffs and builds
  * @param inTime the same in virtual time
  * @param bypassed whether most hits never entered a counter, so that their spenders are unknown
+ * @param use what the hit ratio is made of
  */
 record LedgerSummary(
     @Measured(COUNT) Map<String, Map<String, Long>> earnedBySpentBy,
@@ -45,7 +47,11 @@ record LedgerSummary(
     @Measured(COUNT) long wastedReadahead,
     List<Row> rows,
     InTime inTime,
-    boolean bypassed) {
+    boolean bypassed,
+    @JsonIgnore Use use) {
+
+  /** The pages that readahead offered to the measured phase, and those of them that had a hit. */
+  record Use(long usable, long used) {}
 
   static final String PENDING = "pending";
   static final String FORGOTTEN = "forgotten";
@@ -157,7 +163,8 @@ record LedgerSummary(
         ledger.wastedReadahead(),
         rows,
         new InTime(ledger.firstBucketNanos(), ledger.bucketNanos(), series),
-        hidden || ledger.bypassed());
+        hidden || ledger.bypassed(),
+        new Use(ledger.usableReadahead(), ledger.usedReadahead()));
   }
 
   private static Map<String, Map<String, Long>> matrix(

@@ -64,9 +64,14 @@ public final class RecordedMetrics {
       metrics.put(
           "throughput", run -> rated.stream().mapToDouble(task -> task.throughput(run)).sum());
     }
+    // More hits than pages prove that the kernel's counter includes other faults, of unknown
+    // number.
     metrics.put(
         "hit-ratio",
-        run -> ratio((double) run.counter("swap_ra_hit"), (double) run.counter("swap_ra")));
+        run ->
+            run.counter("swap_ra_hit") > run.counter("swap_ra")
+                ? Double.NaN
+                : ratio((double) run.counter("swap_ra_hit"), (double) run.counter("swap_ra")));
     metrics.put("pressure", run -> run.observation().pressure().some());
     metrics.put(PressureMetrics.KILLS, run -> run.kills().size());
     experiment
