@@ -66,6 +66,15 @@ public record Collapse(
     /** They changed something else that the heuristic remembers. */
     STATE_CHANGED;
 
+    /**
+     * Whether the position or the hits explain more of the misses that sharing has added. A spent
+     * hit explains at most one miss, and only one that is not a hidden adjacent miss.
+     */
+    public static Cause behind(double addedMisses, double hiddenMisses, double spentHits) {
+      double bySpentHits = Math.min(spentHits, Math.max(0, addedMisses - hiddenMisses));
+      return hiddenMisses > bySpentHits ? POSITION_OVERWRITTEN : HITS_SPENT;
+    }
+
     /** Its name in JSON. */
     public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');

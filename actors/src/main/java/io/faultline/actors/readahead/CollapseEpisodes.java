@@ -96,7 +96,7 @@ final class CollapseEpisodes {
         new Episode(
             firstLossNanos,
             lastLossNanos,
-            cause(spent, hidden),
+            cause(hitsAlone - hits, hidden, spent),
             faults - hits,
             faults - hitsAlone,
             spent,
@@ -106,17 +106,18 @@ final class CollapseEpisodes {
       episode =
           begun.plus(
               episode,
-              cause(begun.hitsSpentByOthers() + spent, begun.hiddenAdjacentMisses() + hidden));
+              cause(
+                  begun.misses() - begun.missesAlone() + hitsAlone - hits,
+                  begun.hiddenAdjacentMisses() + hidden,
+                  begun.hitsSpentByOthers() + spent));
     }
     episodes.add(episode);
   }
 
   /** A strided task has no adjacent misses, so one early loss of its hits can last forever. */
-  private Cause cause(long spentHits, long hiddenMisses) {
-    if (hiddenMisses > spentHits) {
-      return Cause.POSITION_OVERWRITTEN;
-    }
-    return hasLostHits ? Cause.HITS_SPENT : Cause.STATE_CHANGED;
+  private Cause cause(long addedMisses, long hiddenMisses, long spentHits) {
+    Cause cause = Cause.behind((double) addedMisses, (double) hiddenMisses, (double) spentHits);
+    return cause == Cause.HITS_SPENT && !hasLostHits ? Cause.STATE_CHANGED : cause;
   }
 
   /** Ends the last block, and returns the result. */

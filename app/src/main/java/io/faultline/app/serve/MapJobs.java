@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -134,14 +135,16 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
         Stream.of(panel.first(), panel.second())
             .map(line -> source.names(new Place(line, panel.further(), x, y)))
             .toList();
-    // Borrowed hits are the only cause that happens in the run of the winner.
-    boolean isSecond =
-        (cell.verdict() == RatioMap.Verdict.SECOND_LOSES)
-            != (cell.cause() == LossCause.BORROWED_HITS);
-    Experiment experiment = source.reader(sides.get(isSecond ? 1 : 0), seed).read();
-    limits.check(experiment);
+    boolean secondLoses = cell.verdict() == RatioMap.Verdict.SECOND_LOSES;
+    IntFunction<Experiment> read =
+        side -> {
+          Experiment experiment = source.reader(sides.get(side), seed).read();
+          limits.check(experiment);
+          return experiment;
+        };
+    Experiment loser = read.apply(secondLoses ? 1 : 0);
+    Experiment winner = cell.verdict().isLoss() ? read.apply(secondLoses ? 0 : 1) : loser;
     Matcher task = OF_TASK.matcher(map.metric());
-    String shown = isSecond ? "B" : "A";
     String context =
         "%s Run A is “%s” and run B is “%s”, both with the typical seed %s."
             .formatted(
@@ -152,13 +155,30 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
     List<Map<String, String>> runs =
         sides.stream().map(names -> Map.of("source", name, "cell", text(names, seed))).toList();
     return progress -> {
+      // A sweep need not have kept the counts from which a cause is derived.
+      Optional<LossCause> replayed =
+          cell.cause() == null && cell.verdict().isLoss()
+              ? LossCause.replayed(map.metric(), loser, winner)
+              : Optional.empty();
+      LossCause cause = replayed.orElse(cell.cause());
+      // Borrowed hits are the only cause that happens in the run of the winner.
+      boolean ofWinner = cause == LossCause.BORROWED_HITS;
+      String shown = secondLoses != ofWinner ? "B" : "A";
       Optional<TypicalFault.Found> fault =
-          TypicalFault.of(experiment, task.lookingAt() ? task.group(1) : "", signs(cell.cause()));
+          TypicalFault.of(
+              ofWinner ? winner : loser, task.lookingAt() ? task.group(1) : "", signs(cause));
+      String ofSeed =
+          replayed
+              .map(
+                  found ->
+                      " With this seed, the cause is “%s”: %s."
+                          .formatted(found.label(), found.meaning()))
+              .orElse("");
       String sentence =
           fault
               .map(found -> "Run " + shown + ": " + found.sentence())
               .orElse("Run " + shown + " has no swap fault to follow.");
-      return new Example(sentence, context, runs, shown, fault.orElse(null));
+      return new Example(sentence, context + ofSeed, runs, shown, fault.orElse(null));
     };
   }
 
@@ -166,8 +186,9 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
     return cause == null
         ? Set.of()
         : switch (cause) {
-          case OVERWRITTEN_POSITION -> Set.of(Sign.OVERWRITTEN_POSITION);
-          case SPENT_HITS -> Set.of(Sign.SPENT_HITS);
+          case OVERWRITTEN_POSITION -> Set.of(Sign.OVERWRITTEN_POSITION, Sign.LOST_HIT);
+          case SPENT_HITS -> Set.of(Sign.SPENT_HITS, Sign.LOST_HIT);
+          case CHANGED_STATE -> Set.of(Sign.LOST_HIT);
           case SCATTERED_PAGES -> Set.of(Sign.FOREIGN_NEIGHBORS, Sign.DISTANT_SLOT);
           case BORROWED_HITS -> Set.of(Sign.BORROWED_HITS);
         };

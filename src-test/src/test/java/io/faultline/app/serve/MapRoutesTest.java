@@ -206,6 +206,17 @@ class MapRoutesTest {
   }
 
   @Test
+  void aCellFindsTheCauseThatItsSweepHasNotKept() throws IOException, InterruptedException {
+    JsonNode example = done("cell", ofSweep("sweep", "cell", "0.1.1"));
+
+    assertThat(done("map", ofSweep("sweep")).get("sentences").toString()).contains("causes.*");
+    assertThat(example.get("context").asText())
+        .contains("With this seed, the cause is “overwritten position”");
+    assertThat(example.at("/fault/task").asText()).isEqualTo("p.scan");
+    assertThat(example.at("/fault/kind").asText()).isEqualToIgnoringCase("lost");
+  }
+
+  @Test
   void aCellOfASweepRepeatsStoredRunsExactly() throws IOException, InterruptedException {
     JsonNode example = done("cell", ofSweep("sweep", "cell", "0.1.1"));
     List<String> rows = Files.readAllLines(served.resolve("sweep/results.csv"));

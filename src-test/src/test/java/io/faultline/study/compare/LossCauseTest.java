@@ -6,6 +6,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.config.ExperimentReader;
 import io.faultline.study.runs.RunResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,30 @@ class LossCauseTest {
         .contains(LossCause.SCATTERED_PAGES);
     assertThat(cause(SLOWEST, TRAPPED + "intersperse = 64\n", GLOBAL, VMA))
         .contains(LossCause.OVERWRITTEN_POSITION);
+  }
+
+  /** The sweeps of earlier releases have only the counts of the whole run. */
+  @Test
+  void spentHitsExplainOnlyTheMissesThatWereNotHidden() {
+    List<Reading> winner = List.of(counts(513, 0, 0, 0));
+
+    assertThat(LossCause.of(SLOWEST, List.of(counts(1791, 1278, 1143, 1151)), winner))
+        .contains(LossCause.OVERWRITTEN_POSITION);
+    assertThat(LossCause.of(SLOWEST, List.of(counts(1791, 1278, 300, 1151)), winner))
+        .contains(LossCause.SPENT_HITS);
+  }
+
+  private static Reading counts(double misses, double fromSharing, double hidden, double spent) {
+    return Reading.stored(
+        1,
+        "fifo",
+        Map.of(
+            "causes.misses", misses,
+            "causes.missesFromSharing", fromSharing,
+            "causes.hiddenAdjacentMisses", hidden,
+            "causes.hitsSpentByOthers", spent,
+            "causes.slotJumps", 0.0),
+        null);
   }
 
   @Test

@@ -7,10 +7,12 @@ import io.faultline.actors.observe.SlotOrder;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The counts from which a {@link LossCause} is derived. A run has them for each task, and as sums
@@ -26,7 +28,11 @@ enum CauseMetrics {
   /** Hits that the task spent, and that others had earned. */
   HITS_BORROWED("hitsBorrowed"),
   /** Swap-ins of the next page from a slot that is not the next, where readahead goes by slots. */
-  SLOT_JUMPS("slotJumps");
+  SLOT_JUMPS("slotJumps"),
+  /** The misses that a collapse with this cause has added. A task has at most one of the three. */
+  LOST_TO_POSITION("lostToPosition"),
+  LOST_TO_SPENT_HITS("lostToSpentHits"),
+  LOST_TO_STATE("lostToState");
 
   private static final String SECTION = "causes.";
 
@@ -46,12 +52,7 @@ enum CauseMetrics {
     List<MachineReport.TaskReport> tasks = run.tasks();
     for (CauseMetrics metric : values()) {
       if (wanted.test(metric.in(""))) {
-        figures.put(
-            metric.in(""),
-            IntStream.range(0, tasks.size())
-                .filter(task -> !tasks.get(task).spec().background())
-                .mapToDouble(task -> metric.of(run, task))
-                .sum());
+        figures.put(metric.in(""), metric.ofForeground(run));
       }
       for (int task = 0; task < tasks.size(); task++) {
         String name = metric.in(Metrics.prefix(tasks.get(task)));
@@ -60,6 +61,26 @@ enum CauseMetrics {
         }
       }
     }
+  }
+
+  /** Like {@code run}, a map tells only of the longest collapse. */
+  private double ofForeground(MachineReport run) {
+    List<MachineReport.TaskReport> tasks = run.tasks();
+    Stream<Integer> counted =
+        IntStream.range(0, tasks.size())
+            .filter(task -> !tasks.get(task).spec().background())
+            .boxed();
+    if (this == LOST_TO_POSITION || this == LOST_TO_SPENT_HITS || this == LOST_TO_STATE) {
+      counted =
+          counted
+              .filter(
+                  task ->
+                      tasks.get(task).collapse().collapsed()
+                          || !tasks.get(task).collapse().isKnown())
+              .max(Comparator.comparingLong(task -> tasks.get(task).collapse().nanos()))
+              .stream();
+    }
+    return counted.mapToDouble(task -> of(run, task)).sum();
   }
 
   /** Whether a pattern asks for these. One such as {@code tasks.*} does not. */
@@ -94,7 +115,19 @@ enum CauseMetrics {
                   .sum();
       case HITS_BORROWED -> run.hidesHits() ? Double.NaN : ledger.spentOfOthersBy(index);
       case SLOT_JUMPS -> readsAhead(run.experiment()) ? order.sequential() - order.adjacent() : 0;
+      case LOST_TO_POSITION -> lost(collapse, Collapse.Cause.POSITION_OVERWRITTEN);
+      case LOST_TO_SPENT_HITS -> lost(collapse, Collapse.Cause.HITS_SPENT);
+      case LOST_TO_STATE -> lost(collapse, Collapse.Cause.STATE_CHANGED);
     };
+  }
+
+  private static double lost(Collapse collapse, Collapse.Cause cause) {
+    if (!collapse.isKnown()) {
+      return Double.NaN;
+    }
+    return collapse.collapsed() && collapse.cause() == cause
+        ? collapse.sum(episode -> episode.misses() - episode.missesAlone())
+        : 0;
   }
 
   private static boolean readsAhead(Experiment experiment) {

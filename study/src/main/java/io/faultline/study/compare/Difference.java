@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -115,8 +116,13 @@ public record Difference(
 
   /** Applies {@link Effect#corrected} to a family of comparisons. */
   public static List<Difference> corrected(List<Difference> family) {
+    return corrected(family, Effect::corrected);
+  }
+
+  static List<Difference> corrected(
+      List<Difference> family, UnaryOperator<List<Effect>> correction) {
     Iterator<Effect> effects =
-        Effect.corrected(family.stream().map(Difference::effect).toList()).iterator();
+        correction.apply(family.stream().map(Difference::effect).toList()).iterator();
     return family.stream()
         .map(one -> new Difference(one.base, one.other, one.metric, effects.next(), one.obstacle))
         .toList();

@@ -115,6 +115,35 @@ public record Effect(
   }
 
   /**
+   * The same for the cells of a map, where rises and falls are each corrected by themselves. The
+   * method allows a share of false findings, so many true rises would otherwise admit some false
+   * falls, which a map would present as a region of their own.
+   */
+  static List<Effect> correctedByDirection(List<Effect> family) {
+    List<Effect> together = corrected(family);
+    List<Effect> rises = corrected(family.stream().map(each -> each.towards(1)).toList());
+    List<Effect> falls = corrected(family.stream().map(each -> each.towards(-1)).toList());
+    return IntStream.range(0, family.size())
+        .mapToObj(
+            i -> {
+              Effect alone = (family.get(i).change > 0 ? rises : falls).get(i);
+              // An interval widens only where it must, to include 0.
+              boolean sameVerdict = alone.isSignificant() == together.get(i).isSignificant();
+              return family
+                  .get(i)
+                  .with(alone.adjustedP, (sameVerdict ? together.get(i) : alone).level);
+            })
+        .toList();
+  }
+
+  /** A tested change in the other direction is no evidence, but still counts as a test. */
+  private Effect towards(int sign) {
+    return Double.isNaN(p) || sign * change > 0
+        ? this
+        : new Effect(change, intervals, level, 1, 1, basis, rule);
+  }
+
+  /**
    * This effect as one of several looks at a growing sample, which may use only a share of the
    * significance level. If the shares of all looks add up to 1, the study may stop at any of them.
    */

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,8 @@ final class MapPanels {
                 i ->
                     Difference.of(
                         sides.get(i % ofLine).asBaseOf(sides.get(i)), sides.get(i), metric))
-            .toList());
+            .toList(),
+        Effect::correctedByDirection);
   }
 
   static List<Panel> of(MapLayout layout, List<Difference> differences) {
@@ -70,6 +73,20 @@ final class MapPanels {
     double after = difference.meanOf(difference.other());
     boolean hasRatio = before > 0 && after > 0;
     Optional<Interval> change = difference.effect().interval().filter(any -> hasRatio);
+    boolean firstLoses = verdict(difference) == Verdict.FIRST_LOSES;
+    List<Reading> loser = (firstLoses ? difference.base() : difference.other()).runs();
+    List<Reading> winner = (firstLoses ? difference.other() : difference.base()).runs();
+    Optional<LossCause> cause =
+        verdict(difference).isLoss()
+            ? LossCause.of(difference.metric(), loser, winner)
+            : Optional.empty();
+    Set<Long> showing =
+        cause.isEmpty()
+            ? Set.of()
+            : loser.stream()
+                .filter(LossCause.isShownBy(difference.metric(), loser, winner))
+                .map(Reading::seed)
+                .collect(Collectors.toSet());
     return new Cell(
         x,
         y,
@@ -82,18 +99,8 @@ final class MapPanels {
         verdict(difference),
         hasRatio ? null : note(difference, first.name(), second.name()),
         difference.grade(),
-        typicalSeed(difference),
-        cause(difference));
-  }
-
-  private static @Nullable LossCause cause(Difference difference) {
-    List<Reading> first = difference.base().runs();
-    List<Reading> second = difference.other().runs();
-    return switch (verdict(difference)) {
-      case FIRST_LOSES -> LossCause.of(difference.metric(), first, second).orElse(null);
-      case SECOND_LOSES -> LossCause.of(difference.metric(), second, first).orElse(null);
-      case ALIKE, UNDECIDED, NO_VALUE -> null;
-    };
+        typicalSeed(difference, showing),
+        cause.orElse(null));
   }
 
   /** The base divided by the other side; null if a change leaves that without a bound. */
@@ -127,15 +134,21 @@ final class MapPanels {
     };
   }
 
-  /** Without pairs of values, it is a seed with a kill, or else the first one. */
-  private static @Nullable Long typicalSeed(Difference difference) {
+  /**
+   * Without pairs of values, it is a seed with a kill, or else the first one.
+   *
+   * @param preferred the seeds that show the cell's cause
+   */
+  private static @Nullable Long typicalSeed(Difference difference, Set<Long> preferred) {
     long[] seeds = difference.base().orderedSeeds();
     double[] changes = difference.changes();
     if (changes.length > 0 && changes.length == seeds.length) {
       double mean = difference.effect().change();
       return IntStream.range(0, changes.length)
           .boxed()
-          .min(Comparator.comparingDouble(i -> Math.abs(changes[i] - mean)))
+          .min(
+              Comparator.comparing((Integer i) -> !preferred.contains(seeds[i]))
+                  .thenComparingDouble(i -> Math.abs(changes[i] - mean)))
           .map(i -> seeds[i])
           .orElseThrow();
     }

@@ -247,6 +247,6 @@ public final class MapText {
   }
 
   private static String sign(Grade.Level level) {
-    return level == Grade.Level.TENTATIVE ? "*" : "!";
+    return level == Grade.Level.TENTATIVE ? "~" : "!";
   }
 }

@@ -101,7 +101,8 @@ public record RatioMap(
    * @param low the ends of its confidence interval, corrected over the map; null if there is none
    * @param seeds of the side that has fewer
    * @param note why there is no ratio; null if there is one
-   * @param typicalSeed the seed whose ratio is nearest to that of the cell; null without runs
+   * @param typicalSeed the seed whose ratio is nearest to that of the cell, among those that show
+   *     its cause; null without runs
    * @param cause why a side loses; null if the runs do not show it
    */
   public record Cell(

@@ -31,6 +31,8 @@ public final class TypicalFault implements MachineObserver {
   public enum Sign {
     OVERWRITTEN_POSITION,
     SPENT_HITS,
+    /** The miss would be a hit on a state of the task's own. Any other wanted sign comes first. */
+    LOST_HIT,
     /** Another task's hits opened the window. */
     BORROWED_HITS,
     /** The window has slots whose pages are not near the faulting one. */
@@ -126,7 +128,17 @@ public final class TypicalFault implements MachineObserver {
       timed.add(new Timed(fault.number, fault.endNanos() - fault.access.nanos()));
     }
     Rivalry.Blame blame = rivalry.blame();
-    if (blame != null) {
+    boolean lost = fault.kinds.contains(Fault.Kind.LOST);
+    if (lost && !fault.hidden) {
+      count(
+          Sign.LOST_HIT,
+          rivalry,
+          () ->
+              "%s misses a page that it would have read ahead with a readahead state of its own."
+                  .formatted(fault.access.task()));
+    }
+    // A task whose window stays open has lost nothing, even if others spend some of its hits.
+    if (blame != null && (lost || blame.deed() != Rivalry.Deed.SPENT_HITS)) {
       Sign sign =
           switch (blame.deed()) {
             case OVERWROTE_POSITION -> Sign.OVERWRITTEN_POSITION;
@@ -216,7 +228,9 @@ public final class TypicalFault implements MachineObserver {
   private Optional<Found> showing(int thread, Set<Sign> wanted) {
     return threads.get(thread).signs.entrySet().stream()
         .filter(each -> wanted.contains(each.getKey()))
-        .max(Comparator.comparingLong(each -> each.getValue().count))
+        .max(
+            Comparator.comparing((Map.Entry<Sign, Cases> each) -> each.getKey() != Sign.LOST_HIT)
+                .thenComparingLong(each -> each.getValue().count))
         .map(each -> found(each.getKey(), each.getValue()));
   }
 
@@ -225,7 +239,7 @@ public final class TypicalFault implements MachineObserver {
     boolean isInWindow = sign == Sign.FOREIGN_NEIGHBORS || sign == Sign.DISTANT_SLOT;
     return new Found(
         task(fault.thread),
-        sign == Sign.OVERWRITTEN_POSITION && fault.kinds.contains(Fault.Kind.LOST)
+        !isInWindow && sign != Sign.BORROWED_HITS && fault.kinds.contains(Fault.Kind.LOST)
             ? Fault.Kind.LOST
             : Fault.Kind.DECISION,
         fault.number,

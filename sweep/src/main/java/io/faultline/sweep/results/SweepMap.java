@@ -89,12 +89,16 @@ public record SweepMap(
     String chosen = metric(report, metric);
     WorkloadRuns runs = report.runs(needed(report, chosen));
     String title = SweptAxes.title(layout, chosen);
-    return new SweepMap(
-        title,
-        name,
-        RatioMap.of(title, name, chosen, layout, sides(table, runs, layout)),
-        table.evidence().withSeeds(runs.seeds()),
-        report.notes(runs, chosen));
+    RatioMap map = RatioMap.of(title, name, chosen, layout, sides(table, runs, layout));
+    List<String> notes = new ArrayList<>(report.notes(runs, chosen));
+    List<String> counts = LossCause.metricsFor(chosen);
+    if (!counts.isEmpty()
+        && counts.stream().noneMatch(report.metrics()::contains)
+        && map.cells().anyMatch(cell -> cell.verdict().isLoss())) {
+      notes.add(
+          "The sweep has not kept the metrics causes.*, so a cell's cause is found when you open it in faultline serve.");
+    }
+    return new SweepMap(title, name, map, table.evidence().withSeeds(runs.seeds()), notes);
   }
 
   private static String obvious(String typed, List<String> varied, String x, String y) {
