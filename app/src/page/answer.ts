@@ -34,7 +34,7 @@ const NUMBERS = [
     key: "majorFaults",
     metric: "pgmajfault",
     label: "Major faults",
-    format: count,
+    format: (faults: number) => count(Math.round(faults)),
     change: relative,
     meaning: "Page faults that had to read their page from swap or from a file (pgmajfault).",
   },
@@ -148,10 +148,12 @@ export class Answer {
     else if (sentence) this.sentence.textContent = sentence;
     else this.sentence.textContent ||= "Running ...";
     const lines = [...new Set(runs.flatMap((run) => run.finished?.summary.evidence?.line ?? []))];
+    const means = second && tested.judged?.metrics;
+    const seeds = !first ? "" : means ? "These are means of five seeds. " : "These are the figures of one seed. ";
     if (first || failed)
-      this.evidence.textContent = lines.length > 1 ? `Run A: ${lines[0]} Run B: ${lines[1]}` : (lines[0] ?? "");
-    if (first || !this.numbers.firstChild)
-      this.numbers.replaceChildren(...tiles(first, second, tested.judged?.metrics));
+      this.evidence.textContent =
+        seeds + (lines.length > 1 ? `Run A: ${lines[0]} Run B: ${lines[1]}` : (lines[0] ?? ""));
+    if (first || !this.numbers.firstChild) this.numbers.replaceChildren(...tiles(first, second, means));
   }
 }
 
@@ -160,23 +162,29 @@ function chip({ setting, before, undo }: Difference): HTMLElement {
   return button(text, undo, { class: "chip", title: "Undo this change", "aria-label": `Undo ${text}` });
 }
 
-/** The numbers are those of one seed. A change is shown only if five seeds confirm its direction, and a 0 in all runs not at all. */
+/** The two sides of a number over five seeds. */
+const sides = (metrics: Metric[], metric: string) => metrics.find(({ name }) => name === metric)?.combinations ?? [];
+
+/** The numbers are the means of five seeds once there are any. A change is shown only if it counts, and a 0 in all runs not at all. */
 function tiles(first?: Finished, second?: Finished, metrics: Metric[] = []): HTMLElement[] {
-  const [a, b] = [first?.headline, second?.headline];
-  const used = NUMBERS.filter(({ key, format }) =>
-    a ? [a, b].some((each) => each && format(each[key]) !== format(0)) : key === "majorFaults",
+  const values = ({ key, metric }: (typeof NUMBERS)[number]) =>
+    [first, second].map((run, i) => run && (sides(metrics, metric)[i]?.average ?? run.headline[key]));
+  const used = NUMBERS.filter((each) =>
+    first
+      ? values(each).some((value) => value !== undefined && each.format(value) !== each.format(0))
+      : each.key === "majorFaults",
   );
-  return [...new Set([NUMBERS[0], ...used])].map(({ key, metric, label, meaning, format, change }) => {
-    const now = (b ?? a)?.[key];
+  return [...new Set([NUMBERS[0], ...used])].map((each) => {
+    const { metric, label, meaning, format, change } = each;
+    const [a, b] = values(each);
+    const now = b ?? a;
     const parts: Child[] = [h("b", {}, now === undefined ? "–" : format(now))];
-    if (a && b && format(a[key]) === format(b[key])) parts.push(h("small", {}, "same as A"));
-    else if (a && b && first && second) {
-      const [one, other] = metrics.find(({ name }) => name === metric)?.combinations ?? [];
+    if (a !== undefined && b !== undefined && first && second) {
+      const same = format(a) === format(b);
       const comparable = (metric === WHOLE_RUN ? haveSameSpan : doSameWork)(first, second);
-      const agrees = ((other?.average ?? 0) - (one?.average ?? 0)) * (b[key] - a[key]) > 0;
-      if (comparable && agrees && other?.difference?.differs)
-        parts.push(h("span", { class: b[key] < a[key] ? "better" : "worse" }, change(a[key], b[key])));
-      parts.push(h("small", {}, `A: ${format(a[key])}`));
+      if (!same && comparable && sides(metrics, metric)[1]?.difference?.differs)
+        parts.push(h("span", { class: b < a ? "better" : "worse" }, change(a, b)));
+      parts.push(h("small", {}, same ? "same as A" : `A: ${format(a)}`));
     }
     return h("div", {}, h("dt", {}, term(label, meaning)), h("dd", {}, ...parts));
   });

@@ -79,6 +79,7 @@ test("the answer is on top, and its numbers are those of the copied command, exp
   const summary: Summary = JSON.parse(read("work/run/summary.json"));
   const [time, faults] = await answer.locator("dd b").allInnerTexts();
   assert.deepEqual([time, faults], [elapsed(summary.virtualNanos), count(summary.vmstat.pgmajfault ?? -1)]);
+  await answer.getByText(/^These are the figures of one seed/).waitFor();
   assert.equal(await answer.locator("dt", { hasText: "Kills" }).count(), 0);
   assert.equal(await copied("experiment"), read("work/run/experiment.conf"));
   const [download] = await Promise.all([page.waitForEvent("download"), press("Save report.html")]);
@@ -112,6 +113,9 @@ test("a second run is compared in the answer, with whether the difference is cha
   await tab("A against B");
   const means = await cells("Means of five seeds");
   assert.deepEqual([means["hit-ratio"]?.[3], means["p1.seq: time"]?.[3]], ["yes", "yes"]);
+  const [, ofMeans] = /(\S+\s%)\s+A:/.exec(await answer.locator("dd").first().innerText()) ?? [];
+  assert.ok(ofMeans && means["elapsed time"]?.[2]?.replace(/\s/g, " ").startsWith(ofMeans.replace(/\s/g, " ")));
+  await answer.getByText(/^These are means of five seeds/).waitFor();
   assert.deepEqual((await cells("Settings that differ"))["readahead.scope"], ["global", "vma"]);
   await inspect("two");
 

@@ -23,7 +23,7 @@ export const STEPS: Step[] = [
     b: { ...TRAP, counter: "task" },
     tell: (a, b) =>
       "A scan reads a swapped-out table in order, while four lookups read random pages. Linux should read ahead for the " +
-      `scan, but all shared memory has one readahead state. The scan takes ${time(a)} and ${faults(a)} major faults. ` +
+      `scan, but all shared memory has one readahead state. With one seed, the scan takes ${time(a)} and ${faults(a)} major faults. ` +
       `With a state of its own, it takes ${time(b)} and ${faults(b)} major faults.`,
     look: "The readahead window of report.scan stays at 1 page for most of run A, and opens to 8 pages in run B. With a few other seeds, the scan escapes early.",
   },
@@ -42,7 +42,7 @@ export const STEPS: Step[] = [
     b: { ...TRAP, random: "1" },
     tell: (a, b) =>
       "On a real drive, threads do not stay in step, so the scan soon misses twice while a single lookup still waits. That opens its " +
-      `window. Several busy lookups rarely leave such a gap. The scan takes ${time(a)} next to four lookups, and ${time(b)} next to one.`,
+      `window. Several busy lookups rarely leave such a gap. With one seed, the scan takes ${time(a)} next to four lookups, and ${time(b)} next to one.`,
     look: "In run B, the window of report.scan opens to 8 pages. Move the slider Random tasks to find where the trap begins.",
   },
   {
@@ -51,7 +51,7 @@ export const STEPS: Step[] = [
     b: { ...TRAP, ...PATCH },
     tell: (a, b) =>
       "With Faultline's proposed patch, each thread also sizes a window from its own faults. It still borrows the " +
-      `shared window if that is larger, because sharing can help. The scan takes ${time(b)} instead of ${time(a)}.`,
+      `shared window if that is larger, because sharing can help. With one seed, the scan takes ${time(b)} instead of ${time(a)}.`,
     look: "Run B has no collapse, and the window of report.scan opens to 8 pages.",
   },
   {
@@ -60,7 +60,7 @@ export const STEPS: Step[] = [
     b: { ...SHORT_LOOKUP, ...PATCH },
     tell: (a, b) =>
       "Here a short lookup runs next to three scans, and borrows their windows for pages that it does not use. The " +
-      "patch stops lending only after 512 unused pages, which is too late for 128 accesses. The lookup takes " +
+      "patch stops lending only after 512 unused pages, which is too late for 128 accesses. With one seed, the lookup takes " +
       `${time(b)} with the patch, and ${time(a)} without it.`,
     look: "In run B, lookup.t gets wide readahead windows, and ends later than in run A.",
   },

@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the claims from what a run prints, and tests each with the run that would refute it. */
@@ -156,8 +157,9 @@ final class PrintedClaims {
           .filteredOn(effect -> effect.name().equals(claim.group(1)))
           .anySatisfy(
               effect -> {
-                double shared = nanos(effect, run);
-                double own = nanos(effect, control(OWN_STATE));
+                int seeds = effect.sharedNanos().size();
+                double shared = meanNanos(effect, seeds);
+                double own = meanNanos(effect, seeds, OWN_STATE);
                 assertThat(List.of(Figures.duration(shared), Figures.duration(own)))
                     .containsExactly(claim.group(3), claim.group(4));
                 assertThat(claim.group(2)).isIn(null, shared > own ? "slower" : "faster");
@@ -192,6 +194,20 @@ final class PrintedClaims {
           .isLessThan(Double.parseDouble(claim.group(2)));
       tested.add(Kind.NOISE);
     }
+  }
+
+  private double meanNanos(SharingSummary.Effect effect, int seeds, String... settings) {
+    return LongStream.range(0, seeds)
+        .mapToObj(
+            i ->
+                controls.computeIfAbsent(
+                    List.of(String.join(" ", settings), "seed " + i),
+                    any ->
+                        emulate(
+                            CheckedRun.read(text, settings).reseeded(run.experiment().seed() + i))))
+        .mapToDouble(report -> nanos(effect, report))
+        .average()
+        .orElseThrow();
   }
 
   /** The mean time of the tasks that a sentence names. */

@@ -21,7 +21,7 @@ class SharingVerdictTest {
     "104 209 311, 100 200 300, SLOWER",
     "110 90 100, 100 100 100, UNDECIDED",
     "101 99 102, 100 100 100, SAME",
-    "9 20 20 20 20 20, 10 10 10 10 10 10, UNDECIDED"
+    "9 20 20 20 20 20, 10 10 10 10 10 10, SLOWER"
   })
   void aVerdictNeedsALargeEffectOrSeedsThatAgree(
       String shared, String own, SharingVerdict verdict) {

@@ -3,10 +3,13 @@ package io.faultline.study.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.app.Typed;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.output.ChangeText;
+import io.faultline.study.output.Figures;
 import io.faultline.study.report.Headline;
 import io.faultline.study.report.RunTables;
 import io.faultline.study.report.SharingSummary;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,7 +78,7 @@ class SharingStudyTest {
         .startsWith("Sharing readahead state makes a.scan ")
         .containsSubsequence(
             "times slower",
-            "first of 3 seeds",
+            "mean of 3 seeds",
             WARNING,
             "b.lookup",
             "per access",
@@ -82,17 +86,44 @@ class SharingStudyTest {
   }
 
   @Test
-  void theHeadlineHasOneFactorAndTheEvidenceCountsItsSeeds() {
-    Summary summary = run(LOCK_STEP + "devices.d.spread = 1\nprocesses.b.tasks.lookup.copies = 4");
+  void theFirstLineHasTheMeanAndTheRangeOfAllSeeds() {
+    String text = LOCK_STEP + "devices.d.spread = 1\nprocesses.b.tasks.lookup.copies = 4";
+    Summary summary = run(text);
     RunTables tables = new RunTables(summary, 1, false, true);
     int seeds = Objects.requireNonNull(summary.sharing()).seeds();
+    DoubleSummaryStatistics shared = new DoubleSummaryStatistics();
+    DoubleSummaryStatistics own = new DoubleSummaryStatistics();
+    DoubleSummaryStatistics ratios = new DoubleSummaryStatistics();
+    for (int i = 0; i < seeds; i++) {
+      Experiment seeded = read(text).reseeded(summary.seed() + i);
+      double with = MachineMetrics.value("slowest", new Machine(seeded).run());
+      double without =
+          MachineMetrics.value(
+              "slowest", new Machine(seeded.withPrivateReadahead().orElseThrow()).run());
+      shared.accept(with);
+      own.accept(without);
+      ratios.accept(with / without);
+    }
 
     assertThat(seeds).isGreaterThan(1);
+    assertThat(Headline.sentences(summary).get(0))
+        .contains(
+            "a.scan %s: %s, against %s with"
+                .formatted(
+                    ChangeText.speed(shared.getSum() / own.getSum()),
+                    Figures.duration(shared.getAverage()),
+                    Figures.duration(own.getAverage())),
+            "(mean of "
+                + seeds
+                + " seeds, range "
+                + ChangeText.speed(ratios.getMin()).split(" ", -1)[0])
+        .endsWith(" to " + ChangeText.speed(ratios.getMax()) + ").");
     assertThat(tables.screen().text())
-        .containsOnlyOnce("times slower")
-        .contains("the first of " + seeds + " seeds", "assumed workload, " + seeds + " seeds");
+        .containsSubsequence("those of the first seed alone", "collapsed for", "elapsed time")
+        .contains("assumed workload, " + seeds + " seeds");
     assertThat(tables.document().text())
-        .containsPattern("mean \\(" + seeds + " seeds\\) +range\n a.scan .* slower to .* slower\n");
+        .containsPattern(
+            "mean \\(" + seeds + " seeds\\) +range\n a.scan .* slower .* to .* slower\n");
   }
 
   @Test
@@ -101,8 +132,15 @@ class SharingStudyTest {
 
     assertThat(report.substring(0, report.indexOf("\n\n")))
         .containsOnlyOnce("undecided")
-        .contains("p2.rnd and p1.seq.", "p2.rnd spent readahead hits that p1.seq earned.");
+        .contains("p2.rnd and p1.seq (", "p2.rnd spent readahead hits that p1.seq earned.");
     assertThat(report).containsPattern("\n p1.seq +elapsed .* undecided ");
+  }
+
+  @Test
+  void theCountsOfOneSeedFollowTheMeans() {
+    String timed = "devices.d.spread = 1\nprocesses.p.tasks.gc.duration = 20ms";
+    assertThat(String.join("\n", Headline.sentences(run(THREADS + timed))))
+        .containsSubsequence("readahead state", " seeds", "first seed alone", "p.gc made ");
   }
 
   @Test

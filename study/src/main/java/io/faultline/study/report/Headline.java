@@ -38,12 +38,16 @@ public record Headline(
   /** The statements, most important first. Each is one line, and may have several sentences. */
   public static List<String> sentences(Summary summary) {
     List<String> parts = new ArrayList<>();
+    SharingSummary sharing = summary.sharing();
+    if (sharing != null) {
+      parts.addAll(new SharingText(sharing, summary).lines());
+    }
     // A kill cuts the work short, and is the more important news.
     if (summary.memory().killed().isEmpty()) {
-      parts.addAll(ThroughputText.lines(summary));
-    }
-    if (summary.sharing() != null) {
-      parts.addAll(new SharingText(summary.sharing(), summary).lines());
+      // The counts are those of one seed, so they follow a result of several.
+      parts.addAll(
+          sharing != null && sharing.judgedSeeds() > 1 ? parts.size() : 0,
+          ThroughputText.lines(summary));
     }
     parts.add(summary.scaleNote());
     if (summary.capture() == null) {
@@ -221,9 +225,9 @@ public record Headline(
       return read + (ahead == 0 ? ", with no readahead." : ", with little readahead.");
     }
     read += "; readahead fetched " + Figures.percent(Math.min(ahead, in), in) + " of it";
+    LedgerSummary.Use use = summary.ledger().use();
     return summary.countsHits()
-        ? "%s, with a hit ratio of %s."
-            .formatted(read, Figures.percent(summary.counter(VmstatItem.SWAP_RA_HIT), ahead))
+        ? "%s, with a hit ratio of %s.".formatted(read, Figures.percent(use.used(), use.usable()))
         : read + ".";
   }
 

@@ -10,6 +10,7 @@ import io.faultline.study.output.ChangeText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,12 +106,12 @@ public record SharingSummary(
               shared.stream().mapToDouble(Sharers.Time::nanos).toArray(),
               own.stream().mapToDouble(Sharers.Time::nanos).toArray());
       // The longer a background task runs, the more of its pages it finds in memory.
-      double longer = shared.get(0).elapsedNanos() / own.get(0).elapsedNanos();
+      double longer = ratio(shared, own, Sharers.Time::elapsedNanos);
       boolean unequal =
           who.openEnded()
               && verdict != SharingVerdict.SAME
               && SharingVerdict.isLarge(longer)
-              && (longer > 1) == (shared.get(0).nanos() < own.get(0).nanos());
+              && (longer > 1) == (ratio(shared, own, Sharers.Time::nanos) < 1);
       return new Effect(
           who.name(),
           who.members(),
@@ -120,6 +121,11 @@ public record SharingSummary(
           unequal,
           shared.stream().map(Sharers.Time::nanos).toList(),
           own.stream().map(Sharers.Time::nanos).toList());
+    }
+
+    private static double ratio(
+        List<Sharers.Time> shared, List<Sharers.Time> own, ToDoubleFunction<Sharers.Time> time) {
+      return shared.stream().mapToDouble(time).sum() / own.stream().mapToDouble(time).sum();
     }
 
     /** The mean time with sharing, divided by that without. */

@@ -11,11 +11,9 @@ import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Says what sharing readahead state costs or saves. The times are those of the run's own seed. */
+/** Says what sharing readahead state costs or saves. The times are means over the seeds. */
 record SharingText(SharingSummary sharing, Summary run) {
 
   private static final int MOST_SENTENCES = 3;
@@ -36,7 +34,6 @@ record SharingText(SharingSummary sharing, Summary run) {
     Effect first = effects.get(0);
     List<String> sentences = sentences(effects.stream().limit(MOST_SENTENCES).toList());
     lines.add(sentences.get(0));
-    lines.add(seeds(first));
     if (sharing.noise() != null) {
       sharing.noise().warning("This effect").ifPresent(lines::add);
     }
@@ -60,6 +57,9 @@ record SharingText(SharingSummary sharing, Summary run) {
             .toList();
     if (!open.isEmpty()) {
       lines.addAll(comparison(open));
+    }
+    if (sharing.seeds() > 1) {
+      lines.add("The times above are means. The figures below are those of the first seed alone.");
     }
     return lines;
   }
@@ -92,7 +92,7 @@ record SharingText(SharingSummary sharing, Summary run) {
   }
 
   /** Effects that need more seeds share one sentence, in the place of the first of them. */
-  private static List<String> sentences(List<Effect> effects) {
+  private List<String> sentences(List<Effect> effects) {
     List<Effect> open = effects.stream().filter(Effect::needsSeeds).toList();
     List<String> sentences = new ArrayList<>();
     for (Effect each : effects) {
@@ -100,7 +100,9 @@ record SharingText(SharingSummary sharing, Summary run) {
       if (!each.needsSeeds() || open.size() == 1) {
         sentences.add(sentence(each, first));
       } else if (each.equals(open.get(0))) {
-        sentences.add(undecided(open, first) + ".");
+        sentences.add(
+            undecided(open, first)
+                + (first ? " (" + Figures.count(sharing.seeds(), "seed") + ")." : "."));
       }
     }
     return sentences;
@@ -113,31 +115,33 @@ record SharingText(SharingSummary sharing, Summary run) {
             effects.stream().map(SharingText::who).collect(Collectors.joining(" and ")));
   }
 
-  private static String sentence(Effect effect, boolean first) {
+  private String sentence(Effect effect, boolean first) {
     String state = first ? " readahead state" : "";
     String who = who(effect);
     String claim =
         switch (effect.verdict()) {
           case SLOWER, FASTER ->
-              "Sharing%s makes %s %s".formatted(state, who, ChangeText.speed(effect.ratio(0)));
+              "Sharing%s makes %s %s".formatted(state, who, ChangeText.speed(effect.meanRatio()));
           case SAME -> "Sharing%s makes almost no difference to %s".formatted(state, who);
           case UNDECIDED -> undecided(List.of(effect), first);
         };
     boolean several = effect.members().size() > 1;
     String shared =
-        Figures.duration(effect.sharedNanos().get(0))
+        mean(effect.sharedNanos())
             + (effect.perAccess() ? " per access" : several ? " on average" : "");
-    String own = Figures.duration(effect.ownNanos().get(0));
+    String own = mean(effect.ownNanos());
+    String seeds = first ? " (" + seeds(effect) + ")" : "";
     if (effect.unequalRuns()) {
-      return "The effect%s on %s is undecided: %s, against %s, but a longer run finds more pages in memory."
-          .formatted(first ? " of sharing readahead state" : "", who, shared, own);
+      return "The effect%s on %s is undecided: %s, against %s%s, but a longer run finds more pages in memory."
+          .formatted(first ? " of sharing readahead state" : "", who, shared, own, seeds);
     }
-    return "%s: %s, against %s%s."
+    return "%s: %s, against %s%s%s."
         .formatted(
             claim,
             shared,
             own,
-            !first ? "" : several ? " with states of their own" : " with a state of its own");
+            !first ? "" : several ? " with states of their own" : " with a state of its own",
+            seeds);
   }
 
   static String who(Effect effect) {
@@ -146,49 +150,41 @@ record SharingText(SharingSummary sharing, Summary run) {
         : "the " + effect.members().size() + " tasks " + effect.name();
   }
 
-  /** It has no factor, so that the headline has only one. The table has those of other seeds. */
+  private String mean(List<Double> nanos) {
+    return Figures.duration(
+        nanos.stream()
+            .limit(sharing.judgedSeeds())
+            .mapToDouble(each -> each)
+            .average()
+            .orElseThrow());
+  }
+
   private String seeds(Effect effect) {
     int seeds = sharing.seeds();
     if (seeds == 1) {
-      return "This is the result of one seed.";
+      return "one seed";
     }
-    String shown = "This report shows the first of " + seeds + " seeds. ";
-    if (range(effect).size() == 1) {
-      return shown + "All of them give the same ratio.";
-    }
-    boolean slows = effect.meanRatio() > 1;
-    long agreeing = ratios(effect).filter(ratio -> slows ? ratio > 1 : ratio < 1).count();
-    String direction =
-        effect.verdict() == SharingVerdict.SAME
-            ? "The effect is small in all of them"
-            : "Sharing %s %s in %s of them"
-                .formatted(
-                    slows ? "slows" : "speeds up",
-                    who(effect),
-                    agreeing == seeds ? "all" : agreeing);
-    String shortest = Figures.duration(Collections.min(effect.sharedNanos()));
-    String longest = Figures.duration(Collections.max(effect.sharedNanos()));
-    return shown
-        + direction
-        + (shortest.equals(longest)
-            ? "."
-            : ", and the time%s ranges from %s to %s."
-                .formatted(effect.perAccess() ? " per access" : "", shortest, longest));
-  }
-
-  private DoubleStream ratios(Effect effect) {
-    return IntStream.range(0, sharing.seeds()).mapToDouble(effect::ratio);
+    String range = range(effect);
+    return "mean of %s seeds, %s"
+        .formatted(seeds, range.contains(" to ") ? "range " + range : "all alike");
   }
 
   /** The least and the greatest change over the seeds, or only one if they read the same. */
-  private List<String> range(Effect effect) {
-    DoubleSummaryStatistics ratios = ratios(effect).summaryStatistics();
-    String low = ChangeText.speed(ratios.getMin());
-    String high = ChangeText.speed(ratios.getMax());
-    return (ratios.getMax() < 1 ? Stream.of(high, low) : Stream.of(low, high)).distinct().toList();
+  private String range(Effect effect) {
+    DoubleSummaryStatistics ratios =
+        IntStream.range(0, sharing.seeds()).mapToDouble(effect::ratio).summaryStatistics();
+    boolean faster = ratios.getMax() < 1;
+    String least = ChangeText.speed(faster ? ratios.getMax() : ratios.getMin());
+    String most = ChangeText.speed(faster ? ratios.getMin() : ratios.getMax());
+    if (least.equals(most)) {
+      return least;
+    }
+    // Both ends share their words if they can, as in "4.1 to 5.0 times slower".
+    String words = most.substring(most.indexOf(' '));
+    return (least.endsWith(words) ? least.substring(0, least.indexOf(' ')) : least) + " to " + most;
   }
 
-  /** Every effect with the times of the run's own seed, and its size over all seeds. */
+  /** Every effect with its mean times, and its size over all seeds. */
   TextTable table() {
     TextTable table =
         new TextTable()
@@ -207,12 +203,11 @@ record SharingText(SharingSummary sharing, Summary run) {
           cells,
           who(each),
           each.perAccess() ? "per access" : "elapsed",
-          Figures.duration(each.sharedNanos().get(0)),
-          Figures.duration(each.ownNanos().get(0)),
+          mean(each.sharedNanos()),
+          mean(each.ownNanos()),
           each.verdict().toString());
       if (seeds > 1) {
-        Collections.addAll(
-            cells, ChangeText.speed(each.meanRatio()), String.join(" to ", range(each)));
+        Collections.addAll(cells, ChangeText.speed(each.meanRatio()), range(each));
       }
       table.row(cells.toArray());
     }

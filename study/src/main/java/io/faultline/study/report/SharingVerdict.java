@@ -17,7 +17,7 @@ public enum SharingVerdict {
   /** With fewer seeds, the variation between seeds is unknown. */
   public static final int FEWEST_SEEDS = 3;
 
-  /** Takes the positive times of each seed. The first seed is that of the run that is shown. */
+  /** Takes the positive times of each seed. */
   public static SharingVerdict of(double[] shared, double[] own) {
     double[] logs = new double[shared.length];
     Arrays.setAll(logs, seed -> Math.log(shared[seed] / own[seed]));
@@ -31,8 +31,9 @@ public enum SharingVerdict {
             : isAbove(shared, own)
                 || isAbove(own, shared)
                 || new TTest().tTest(0, logs, Rule.LEVEL);
-    // The sentence has the figures of the first seed, so these must show the effect.
-    if (!holds || Math.signum(mean) * logs[0] < Rule.SHARING.smallestSize() / 2) {
+    // The sentence has the mean times, so these must show the effect.
+    double ofMeans = Math.log(Arrays.stream(shared).sum() / Arrays.stream(own).sum());
+    if (!holds || Math.signum(mean) * ofMeans < Rule.SHARING.smallestSize() / 2) {
       return UNDECIDED;
     }
     return mean > 0 ? SLOWER : FASTER;
