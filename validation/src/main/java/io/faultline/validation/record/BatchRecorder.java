@@ -179,6 +179,7 @@ public final class BatchRecorder {
     }
     for (Job job : jobs) {
       new TimedRecording(job.baseline(), job.rows(), "", GuestTrace.NONE)
+          .withOwnClasses()
           .write(ResultDirectory.at(job.directory().toString()));
       notes.accept("recorded " + job.directory());
     }

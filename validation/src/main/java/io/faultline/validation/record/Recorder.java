@@ -194,7 +194,8 @@ public final class Recorder {
       consoles.append(console);
     }
     rows.sort(Comparator.comparingInt(row -> Integer.parseInt(row.id())));
-    return new TimedRecording(baseline, rows, consoles.toString(), GuestTrace.join(traces));
+    return new TimedRecording(baseline, rows, consoles.toString(), GuestTrace.join(traces))
+        .withOwnClasses();
   }
 
   /** Whether the features and sizes of an experiment are within the recorder's limits. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,7 +46,11 @@ import java.util.stream.Stream;
  * @param trace empty in such a recording too; see {@link GuestTrace#read}
  */
 public record TimedRecording(
-    ExperimentReader experiment, List<TimedRun> runs, String console, GuestTrace trace) {
+    ExperimentReader experiment,
+    List<TimedRun> runs,
+    String console,
+    GuestTrace trace,
+    RecordedClasses classes) {
 
   /** The table of runs, which marks a directory as a recording of this kind. */
   public static final String RUNS = "timed.csv";
@@ -61,7 +66,16 @@ public record TimedRecording(
   /** The names of all files of a recording. */
   public static final List<String> FILES =
       Stream.concat(
-              Stream.of(RUNS, PROCESSES, TASKS, KILLS, GROUPS, FOLIOS, EXPERIMENT, CONSOLE),
+              Stream.of(
+                  RUNS,
+                  PROCESSES,
+                  TASKS,
+                  KILLS,
+                  GROUPS,
+                  FOLIOS,
+                  RecordedClasses.FILE,
+                  EXPERIMENT,
+                  CONSOLE),
               GuestTrace.FILES.stream())
           .toList();
 
@@ -87,6 +101,18 @@ public record TimedRecording(
   /** Copies the list. */
   public TimedRecording {
     runs = List.copyOf(runs);
+  }
+
+  /** One that knows no checksum of a class. */
+  public TimedRecording(
+      ExperimentReader experiment, List<TimedRun> runs, String console, GuestTrace trace) {
+    this(experiment, runs, console, trace, new RecordedClasses(new TreeMap<>()));
+  }
+
+  /** This with the checksums of the classes with which this process has recorded it. */
+  TimedRecording withOwnClasses() {
+    Stream<Experiment> enacted = bySetting().values().stream().map(same -> experiment(same.get(0)));
+    return new TimedRecording(experiment, runs, console, trace, RecordedClasses.of(enacted));
   }
 
   /** Whether a directory holds such a recording. */
@@ -157,14 +183,22 @@ public record TimedRecording(
   public static TimedRecording read(Path directory) {
     List<TimedRun> runs = runs(directory);
     return new TimedRecording(
-        ExperimentReader.file(directory.resolve(EXPERIMENT)), runs, "", GuestTrace.NONE);
+        ExperimentReader.file(directory.resolve(EXPERIMENT)),
+        runs,
+        "",
+        GuestTrace.NONE,
+        RecordedClasses.read(directory));
   }
 
   /** The same with the guard of {@link ExperimentReader#file(Path, Consumer)}. */
   public static TimedRecording read(Path directory, Consumer<Path> guard) {
     List<TimedRun> runs = runs(directory);
     return new TimedRecording(
-        ExperimentReader.file(directory.resolve(EXPERIMENT), guard), runs, "", GuestTrace.NONE);
+        ExperimentReader.file(directory.resolve(EXPERIMENT), guard),
+        runs,
+        "",
+        GuestTrace.NONE,
+        RecordedClasses.read(directory));
   }
 
   private static List<TimedRun> runs(Path directory) {
@@ -391,6 +425,9 @@ public record TimedRecording(
     files.put(GROUPS, groupsTable());
     if (runs.stream().anyMatch(run -> !run.folios().isEmpty())) {
       files.put(FOLIOS, foliosTable());
+    }
+    if (!classes.checksums().isEmpty()) {
+      files.put(RecordedClasses.FILE, classes.table());
     }
     if (!console.isEmpty()) {
       files.put(CONSOLE, console);

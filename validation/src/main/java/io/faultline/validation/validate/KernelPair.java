@@ -72,10 +72,12 @@ public record KernelPair(List<Row> rows) {
     for (String name : names(directory)) {
       TimedRecording base = recording(directory.resolve(BASE).resolve(name));
       TimedRecording patched = recording(directory.resolve(PATCHED).resolve(name));
-      if (base.bySetting().size() > 1 || !experiments(base).equals(experiments(patched))) {
+      if (base.bySetting().size() > 1
+          || !experiments(base).equals(experiments(patched))
+          || !base.classes().equals(patched.classes())) {
         throw new ConfigError(
             directory.resolve(PATCHED).resolve(name)
-                + " and its base must have one setting of the same experiment, with the same seeds");
+                + " and its base must have one setting of the same experiment, with the same seeds and classes");
       }
       rows.add(new Row(name, base.runs(), patched.runs()));
     }

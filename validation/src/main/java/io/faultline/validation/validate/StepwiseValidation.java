@@ -20,10 +20,12 @@ public final class StepwiseValidation {
    * @param done emulated runs
    * @param runs how many there will be
    * @param validation what {@code validate --format json} prints for the finished settings
+   * @param notes what it prints on standard error
    */
-  public record Step(int done, int runs, @JsonRawValue String validation) {}
+  public record Step(int done, int runs, @JsonRawValue String validation, List<String> notes) {}
 
   private final List<TimedSetting> settings;
+  private final List<String> notes;
   private final List<List<Experiment>> experiments;
 
   /**
@@ -37,6 +39,7 @@ public final class StepwiseValidation {
     settings = TimedSetting.of(directory, machine, recording);
     settings.forEach(setting -> setting.traces().forEach(guard));
     experiments = settings.stream().map(setting -> setting.experiments(null, null)).toList();
+    notes = TimedSetting.uncheckedClasses(settings);
   }
 
   /** All that will be emulated. */
@@ -71,6 +74,7 @@ public final class StepwiseValidation {
     return new Step(
         runner.runsDone(),
         experiments().size(),
-        Json.firstLine(TimedValidation.of(compared)).strip());
+        Json.firstLine(TimedValidation.of(compared)).strip(),
+        notes);
   }
 }

@@ -114,10 +114,20 @@ record TimedSetting(Path directory, String machine, TimedRecording recording, Li
     ExperimentReader stated = reader();
     try {
       ExperimentReader reader = interleaving == null ? stated : stated.interleaving(interleaving);
-      return chosen.mapToObj(seed -> reader.seed(seed).read()).toList();
+      List<Experiment> all = chosen.mapToObj(seed -> reader.seed(seed).read()).toList();
+      all.forEach(recording.classes()::check);
+      return all;
     } catch (ConfigError e) {
       throw located(e);
     }
+  }
+
+  /** A sentence for each class of some settings that may not be the recorded one. */
+  static List<String> uncheckedClasses(List<TimedSetting> settings) {
+    return settings.stream()
+        .flatMap(setting -> setting.recording.classes().unchecked(setting.reader().read()))
+        .distinct()
+        .toList();
   }
 
   /** The baseline with this setting and kernel. */

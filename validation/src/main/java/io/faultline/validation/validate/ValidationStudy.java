@@ -144,6 +144,7 @@ public final class ValidationStudy {
     TimedEmulation emulation =
         new TimedEmulation(selected, request.seeds(), request.interleaving());
     checkOut(directories.get(0).resolve(TimedRecording.RUNS), List.of());
+    TimedSetting.uncheckedClasses(selected).forEach(listener::tell);
     Runner runner = Runner.within(cores);
     List<TimedComparison> compared;
     try (StudyListener.Count count =
