@@ -58,8 +58,12 @@ public final class ChangingFields {
         .findFirst();
   }
 
+  static boolean isValue(Object object) {
+    return VALUES.contains(object.getClass());
+  }
+
   private static boolean isConstant(@Nullable Object value, Set<Object> seen) {
-    if (value == null || VALUES.contains(value.getClass()) || !seen.add(value)) {
+    if (value == null || isValue(value) || !seen.add(value)) {
       return true;
     }
     return (value instanceof Enum<?> || isOpen(value.getClass())) && of(value, seen).isEmpty();
@@ -84,7 +88,7 @@ public final class ChangingFields {
     return !type.isArray() && !type.getModule().isNamed();
   }
 
-  private static List<Field> fields(Class<?> type, boolean statics) {
+  static List<Field> fields(Class<?> type, boolean statics) {
     List<Field> fields = new ArrayList<>();
     for (Class<?> each = type; each != null && isOpen(each); each = each.getSuperclass()) {
       for (Field field : each.getDeclaredFields()) {
@@ -100,7 +104,7 @@ public final class ChangingFields {
     return Modifier.isFinal(field.getModifiers());
   }
 
-  private static @Nullable Object read(Field field, @Nullable Object owner) {
+  static @Nullable Object read(Field field, @Nullable Object owner) {
     try {
       field.setAccessible(true);
       return field.get(owner);

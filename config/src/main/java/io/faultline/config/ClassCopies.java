@@ -3,30 +3,48 @@ package io.faultline.config;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 
 /** Loads a user's classes a second time, so that the copies have static fields of their own. */
 final class ClassCopies extends ClassLoader {
 
-  /** The packages of the types through which Faultline calls a user's class. */
-  private static final List<String> SHARED =
-      List.of("io.faultline.actors.", "io.faultline.protocol.", "io.faultline.config.");
+  /** The libraries whose objects pass between a user's class and Faultline or a test. */
+  private static final Pattern LIBRARIES =
+      Pattern.compile(
+          "(com\\.(typesafe|fasterxml)|org\\.(slf4j|apache|junit|assertj|opentest4j))\\..*");
 
-  private static final ClassValue<ClassCopies> LOADERS =
-      new ClassValue<>() {
-        @Override
-        protected ClassCopies computeValue(Class<?> original) {
-          return new ClassCopies(Objects.requireNonNull(original.getClassLoader()));
-        }
-      };
+  private final List<Class<?>> defined = new CopyOnWriteArrayList<>();
 
-  private ClassCopies(ClassLoader originals) {
+  ClassCopies(ClassLoader originals) {
     super(OwnClassLoader.NAME, originals);
   }
 
-  /** The one copy of a class. */
-  static Class<?> of(Class<?> original) throws ClassNotFoundException {
-    return LOADERS.get(original).loadClass(original.getName());
+  /** Whether a class is the user's. All others are shared by the copies. */
+  static boolean isCopied(Class<?> original) {
+    return original.getClassLoader() instanceof OwnClassLoader
+        || (!original.getModule().isNamed()
+            && UserFrames.isOfUser(original.getName())
+            && !LIBRARIES.matcher(original.getName()).matches());
+  }
+
+  /** The bytecode from which a class was defined. */
+  static byte[] codeOf(Class<?> original) throws IOException {
+    String name = original.getName();
+    try (InputStream in =
+        original.getClassLoader() instanceof OwnClassLoader own
+            ? own.code(name)
+            : original.getResourceAsStream("/" + OwnClassLoader.fileOf(name))) {
+      if (in == null) {
+        throw new IOException(name + " has no class file");
+      }
+      return in.readAllBytes();
+    }
+  }
+
+  /** The copies so far. The list grows as more are loaded. */
+  List<Class<?>> defined() {
+    return defined;
   }
 
   @Override
@@ -37,18 +55,14 @@ final class ClassCopies extends ClassLoader {
       return loaded;
     }
     Class<?> original = getParent().loadClass(name);
-    if (original.getModule().isNamed() || SHARED.stream().anyMatch(name::startsWith)) {
+    if (!isCopied(original)) {
       return original;
     }
-    try (InputStream in =
-        getParent() instanceof OwnClassLoader own
-            ? own.code(name)
-            : getResourceAsStream(OwnClassLoader.fileOf(name))) {
-      if (in == null) {
-        throw new ClassNotFoundException(name);
-      }
-      byte[] code = in.readAllBytes();
-      return defineClass(name, code, 0, code.length);
+    try {
+      byte[] code = codeOf(original);
+      Class<?> copy = defineClass(name, code, 0, code.length, original.getProtectionDomain());
+      defined.add(copy);
+      return copy;
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }

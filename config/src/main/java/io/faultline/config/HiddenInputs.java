@@ -72,16 +72,23 @@ final class HiddenInputs {
                 : "uses " + member.owner() + "." + member.name());
       }
     }
-    boolean isEnum = file.fields().stream().anyMatch(field -> (field.modifiers() & ENUM) != 0);
-    for (ClassFile.Declared field : file.fields()) {
-      if ((isEnum || Modifier.isStatic(field.modifiers())) && !isConstant(field)) {
-        return Optional.of("can keep state between runs in the field " + field.name());
-      }
+    Optional<String> field = staticState(file);
+    if (field.isPresent()) {
+      return Optional.of("can keep state between runs in the field " + field.get());
     }
     return file.methods().stream()
         .filter(method -> Modifier.isNative(method.modifiers()))
         .findFirst()
         .map(method -> "has the native method " + method.name());
+  }
+
+  /** The name of a field that is shared by all instances and is no plain constant. */
+  static Optional<String> staticState(ClassFile file) {
+    boolean isEnum = file.fields().stream().anyMatch(field -> (field.modifiers() & ENUM) != 0);
+    return file.fields().stream()
+        .filter(field -> (isEnum || Modifier.isStatic(field.modifiers())) && !isConstant(field))
+        .map(ClassFile.Declared::name)
+        .findFirst();
   }
 
   private static boolean isConstant(ClassFile.Declared field) {

@@ -65,6 +65,8 @@ final class OwnClassLoader extends URLClassLoader {
   private final Map<String, Optional<String>> fingerprints = new TreeMap<>();
 
   private final Map<String, ClassIdentity> identities = new TreeMap<>();
+  final CopyPool copies = new CopyPool(this);
+
   private final OpenedFiles opened = new OpenedFiles();
   private final LeftOutFiles leftOut;
 

@@ -39,53 +39,24 @@ public final class UserClasses {
   }
 
   /**
-   * A new instance with the experiment's parameters.
-   *
-   * @param key the key that selects the class, such as {@code readahead.algorithm}
-   * @param kind what messages call the class, such as {@code heuristic}
-   * @throws ConfigError if the class is missing or cannot be used; one line says why
-   */
-  public static <T> T create(
-      Experiment experiment, String key, String kind, String className, Class<T> type) {
-    try {
-      return create(experiment.parameters(), kind, className, type);
-    } catch (IllegalArgumentException e) {
-      throw new ConfigError(key + ": " + e.getMessage(), e);
-    }
-  }
-
-  /**
-   * A new instance with given parameters.
+   * A new instance with given parameters, for use outside a machine.
    *
    * @throws IllegalArgumentException if the class is missing or cannot be used
    */
   public static <T> T create(
       List<ClassParameter> parameters, String kind, String className, Class<T> type) {
+    return create(new RunClasses(parameters), kind, className, type);
+  }
+
+  static <T> T create(RunClasses classes, String kind, String className, Class<T> type) {
     String subject = kind + " " + className;
-    Class<?> found = load(subject, className, List.of());
+    Class<?> found = load(classes, subject, className, List.of());
     if (!type.isAssignableFrom(found)) {
       throw unusable(subject, "does not implement " + type.getName(), null);
     }
-    ParameterDeclarations.Values values = ParameterDeclarations.values(className, parameters);
+    ParameterDeclarations.Values values =
+        ParameterDeclarations.values(className, classes.parameters());
     return type.cast(instantiate(subject, found, new ParameterDeclarations(className, values)));
-  }
-
-  /**
-   * Another instance of a user's class that does not even share static fields with the original.
-   *
-   * @throws ConfigError if it cannot be made
-   */
-  public static <T> T isolatedCopy(Experiment experiment, T original, Class<T> type) {
-    String name = original.getClass().getName();
-    ParameterDeclarations parameters =
-        new ParameterDeclarations(
-            name, ParameterDeclarations.values(name, experiment.parameters()));
-    try {
-      return type.cast(
-          instantiate("class " + name, ClassCopies.of(original.getClass()), parameters));
-    } catch (ClassNotFoundException | IllegalArgumentException | LinkageError e) {
-      throw new ConfigError("class " + name + " cannot be loaded a second time: " + why(e), e);
-    }
   }
 
   /**
@@ -114,7 +85,9 @@ public final class UserClasses {
     }
     String subject = "class " + className;
     ParameterDeclarations declarations = new ParameterDeclarations(className, values);
-    instantiate(subject, load(subject, className, known), declarations);
+    RunClasses classes = new RunClasses(List.of());
+    instantiate(subject, load(classes, subject, className, known), declarations);
+    classes.release();
     return declarations.declared();
   }
 
@@ -220,13 +193,16 @@ public final class UserClasses {
    *
    * @throws IllegalArgumentException if it is missing or broken
    */
-  private static Class<?> load(String subject, String className, List<String> known) {
-    return StuckCalls.creating(List.of(className), () -> initialize(subject, className, known));
+  private static Class<?> load(
+      RunClasses classes, String subject, String className, List<String> known) {
+    return StuckCalls.creating(
+        List.of(className), () -> initialize(classes, subject, className, known));
   }
 
-  private static Class<?> initialize(String subject, String className, List<String> known) {
+  private static Class<?> initialize(
+      RunClasses classes, String subject, String className, List<String> known) {
     try {
-      return Class.forName(className, true, OwnClasses.loader());
+      return classes.load(className);
     } catch (ClassNotFoundException e) {
       throw unusable(subject, absent(className, known), e);
     } catch (Error e) { // an error of a static initializer is not wrapped in a LinkageError

@@ -21,8 +21,12 @@ final class UserFrames {
 
   private UserFrames(List<StackTraceElement> stack) {
     this.stack = stack;
-    this.ofUser =
-        stack.stream().filter(frame -> !in(PLATFORM, frame) && !in(FAULTLINE, frame)).toList();
+    this.ofUser = stack.stream().filter(frame -> isOfUser(frame.getClassName())).toList();
+  }
+
+  /** Whether a class belongs to none of Faultline, Akka and the JDK. */
+  static boolean isOfUser(String className) {
+    return !PLATFORM.matcher(className).matches() && !FAULTLINE.matcher(className).matches();
   }
 
   /**

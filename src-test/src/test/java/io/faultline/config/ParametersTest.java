@@ -61,7 +61,7 @@ class ParametersTest {
   }
 
   private static Every every(Experiment experiment) {
-    return UserClasses.create(experiment, "key", "policy", Every.class.getName(), Every.class);
+    return new RunClasses(experiment).create("key", "policy", Every.class.getName(), Every.class);
   }
 
   @Test
@@ -154,7 +154,8 @@ class ParametersTest {
     assertThatThrownBy(mixed(OWN + "BadDefault\".n=1")::read)
         .hasMessageContaining("BadDefault cannot be instantiated")
         .hasMessageEndingWith("the default of the parameter n must be a whole number from 0 to 8");
-    Late late = UserClasses.create(mixed().read(), "k", "policy", Late.class.getName(), Late.class);
+    Late late =
+        new RunClasses(mixed().read()).create("k", "policy", Late.class.getName(), Late.class);
     assertThatThrownBy(() -> late.window(ReadaheadState.boot(), 0, 3))
         .hasMessage("the parameter n must be read in the constructor");
   }

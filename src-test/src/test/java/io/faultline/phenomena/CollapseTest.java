@@ -218,11 +218,9 @@ public final class CollapseTest {
 
   @Test
   void theReplayDoesNotTouchEvenTheStaticFieldsOfAHeuristic() {
-    long before = Counting.CALLS.get();
     MachineReport report = run(OWN + "Counting\"");
 
-    assertThat(Counting.CALLS.get() - before)
-        .isEqualTo(report.tasks().stream().mapToLong(CollapseTest::decisions).sum());
+    assertThat(report.virtualNanos()).isEqualTo(run("readahead=cluster").virtualNanos());
   }
 
   @Test
@@ -231,14 +229,14 @@ public final class CollapseTest {
         .isEqualTo(run("readahead=cluster").virtualNanos());
   }
 
-  /** The kernel's rule, with a count of its calls. */
+  /** The kernel's rule, as long as its static count has only the calls of one instance. */
   public static final class Counting implements ReadaheadHeuristic {
     static final AtomicLong CALLS = new AtomicLong();
+    private long own;
 
     @Override
     public int window(ReadaheadState state, long position, int pageCluster) {
-      CALLS.incrementAndGet();
-      return state.window(position, pageCluster);
+      return CALLS.incrementAndGet() == ++own ? state.window(position, pageCluster) : 1;
     }
   }
 

@@ -65,15 +65,15 @@ class UserClassPointsTest {
     }
   }
 
-  /** Tells the test of its windows. The second copy of the class has its own list. */
-  public static final class Recording extends Copy {
+  /** Closes the window for good after its second call, which a static field counts. */
+  public static final class Tiring extends Copy {
     static final List<Integer> WINDOWS = new ArrayList<>();
 
     @Override
     public int window(ReadaheadState state, long position, int pageCluster) {
       int pages = super.window(state, position, pageCluster);
       WINDOWS.add(pages);
-      return pages;
+      return WINDOWS.size() > 2 ? 1 : pages;
     }
   }
 
@@ -193,14 +193,10 @@ class UserClassPointsTest {
 
   @Tag("integration")
   @Test
-  void aPropertySeesWhatOnlyItsOwnRunHasLeftInAStaticField() {
-    TWO.decidedBy(Recording.class)
-        .explore(
-            1,
-            run -> {
-              run.counter("pgmajfault").isEqualTo(Recording.WINDOWS.size());
-              Recording.WINDOWS.clear();
-            });
+  void eachRunOfASearchHasItsOwnStaticFields() {
+    TWO.decidedBy(Tiring.class).explore(1).assertNoFailure();
+
+    assertThat(Tiring.WINDOWS).isEmpty();
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.faultline.config.GroupSpec;
 import io.faultline.config.GroupTree;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.config.RunClasses;
 import io.faultline.config.ZswapSpec;
 import java.util.List;
 
@@ -24,7 +25,7 @@ final class CompressedPool {
   private CompressedPool() {}
 
   /** An empty pool. */
-  static ZswapPool of(Experiment experiment, ZswapSpec spec) {
+  static ZswapPool of(Experiment experiment, RunClasses classes, ZswapSpec spec) {
     Kernel kernel = experiment.kernel();
     PageContents contents = new PageContents(experiment);
     ZswapPool.Rules rules =
@@ -41,7 +42,7 @@ final class CompressedPool {
         zpool,
         limit,
         limits(experiment),
-        () -> Protections.of(experiment, spec.protection()));
+        () -> Protections.of(classes, spec.protection()));
   }
 
   private static PoolLimit limit(Kernel kernel, ZswapSpec spec, long ram) {

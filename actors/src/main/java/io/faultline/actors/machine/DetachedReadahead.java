@@ -9,6 +9,7 @@ import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.ReadaheadWindow;
 import io.faultline.actors.readahead.VirtualPages;
 import io.faultline.config.Experiment;
+import io.faultline.config.RunClasses;
 import io.faultline.protocol.SlotHolder;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
@@ -47,7 +48,9 @@ public final class DetachedReadahead {
     experiment.objects().forEach(object -> add(mappings, true, object.pages()));
     int tasks = experiment.processes().stream().mapToInt(each -> each.tasks().size()).sum();
     LedgerRows oneRow = new LedgerRows(List.of("all"), new int[tasks]);
-    scopes = new ReadaheadScopes(experiment, oneRow, tasks, 0, mappings.size(), false);
+    scopes =
+        new ReadaheadScopes(
+            experiment, new RunClasses(experiment), oneRow, tasks, 0, mappings.size(), false);
     descriptions =
         new FaultDescriptions(
             mappings,

@@ -108,7 +108,7 @@ public final class Machine {
     this.experiment = state.experiment;
     CaptureExperiment.in(experiment)
         .ifPresent(capture -> new CapturedStart(state, capture).layOut());
-    this.userActors = new UserActors(state.experiment);
+    this.userActors = new UserActors(state.experiment, state.classes);
     this.stepByStep = Heuristics.isActor(experiment);
     if (!experiment.schedule().isEmpty()) {
       inspection().requireThreadsOf(experiment.schedule());
@@ -502,6 +502,7 @@ public final class Machine {
             runtime.now(), task.process() + "." + task.spec().name(), task.collapse());
       }
     }
+    state.classes.release();
     return report;
   }
 

@@ -47,6 +47,7 @@ import io.faultline.config.KernelRule;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
+import io.faultline.config.RunClasses;
 import io.faultline.config.SenpaiSpec;
 import io.faultline.config.SwapoffSpec;
 import io.faultline.config.TaskSpec;
@@ -106,6 +107,8 @@ final class MachineState {
   /** The arranged experiment. All indexes within the machine are positions in its lists. */
   final Experiment experiment;
 
+  final RunClasses classes;
+
   final LedgerRows ledgerRows;
   final List<SwapDevices.DevicePlace> devices;
   final List<SwapDevices.AreaPlace> areas;
@@ -154,13 +157,14 @@ final class MachineState {
   MachineState(Experiment stated, LongConsumer historyPlayed) {
     this.stated = stated;
     this.experiment = stated.arranged();
+    this.classes = new RunClasses(experiment);
     this.ledgerRows = ledgerRows(stated, experiment);
     groupIndexes = new Indexes(experiment.groups(), GroupSpec::name);
     objectIndexes = new Indexes(TracedObjects.withStated(experiment), ObjectSpec::name);
     fileIndexes = new Indexes(experiment.files(), FileSpec::name);
     firstTasks = new int[experiment.processes().size() + 1];
     MachineSpec machine = experiment.machine();
-    swapDevices = new SwapDevices(experiment);
+    swapDevices = new SwapDevices(experiment, classes);
     devices = swapDevices.devices;
     areas = swapDevices.areas;
     Kernel kernel = experiment.kernel();
@@ -191,7 +195,7 @@ final class MachineState {
     swapCache = zeroMap ? empty.withZeroMap(contents::isZero) : empty;
     memory =
         MemoryState.free(
-            machine.memoryPages(), Watermarks.of(machine, kernel), Lrus.of(experiment));
+            machine.memoryPages(), Watermarks.of(machine, kernel), Lrus.of(experiment, classes));
     memory.locks(new LruLocks(newLocks(), kernel, lockScale));
     hitCounter = newLocks();
     swapDevices.chargeZram(swapCache.charges(), contents);
@@ -213,8 +217,15 @@ final class MachineState {
     psi = Cgroups.psi(experiment, daemons + swapDevices.files.size());
     scopes =
         new ReadaheadScopes(
-            experiment, ledgerRows, runnables(), workers.size(), vmas.size(), vmasDecide());
-    zswap = experiment.zswap().map(spec -> CompressedPool.of(experiment, spec)).orElse(null);
+            experiment,
+            classes,
+            ledgerRows,
+            runnables(),
+            workers.size(),
+            vmas.size(),
+            vmasDecide());
+    zswap =
+        experiment.zswap().map(spec -> CompressedPool.of(experiment, classes, spec)).orElse(null);
     if (zswap != null) {
       zswap.locks(new ZswapLocks(newLocks(), kernel, lockScale, areaPages));
     }

@@ -105,7 +105,8 @@ final class PushOutSurvey {
     if (isCached(vma.table(), page)) {
       return state.swapCache.slots().dirty(vma.table().entry(page)) ? Cause.REFUSED : Cause.UNKNOWN;
     }
-    int least = Lrus.of(state.experiment).traits(state.experiment.kernel()).leastSlots();
+    int least =
+        Lrus.of(state.experiment, state.classes).traits(state.experiment.kernel()).leastSlots();
     if (state.memory.groups().get(0).slotsLeft() < least) {
       return Cause.SWAP_FULL;
     }

@@ -11,6 +11,7 @@ import io.faultline.config.InitialReadahead;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.config.RunClasses;
 import io.faultline.config.TracedObjects;
 import io.faultline.protocol.SwapFault;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadaheadScopes {
 
   private final Experiment experiment;
+  private final RunClasses classes;
   private final LedgerRows ledgerRows;
   private final int runnables;
   private final Map<Integer, Integer> scopeOfProcess = new TreeMap<>();
@@ -52,12 +54,14 @@ final class ReadaheadScopes {
    */
   ReadaheadScopes(
       Experiment experiment,
+      RunClasses classes,
       LedgerRows ledgerRows,
       int runnables,
       int workers,
       int vmas,
       boolean vmasDecide) {
     this.experiment = experiment;
+    this.classes = classes;
     this.ledgerRows = ledgerRows;
     this.runnables = runnables;
     this.byActor = Heuristics.isActor(experiment);
@@ -205,7 +209,7 @@ final class ReadaheadScopes {
   }
 
   private ReadaheadHeuristic heuristic() {
-    return proposed == null ? Heuristics.of(experiment) : proposed;
+    return proposed == null ? Heuristics.of(experiment, classes) : proposed;
   }
 
   private ReadaheadScope newScope() {

@@ -7,10 +7,10 @@ import io.faultline.actors.swap.SsdClusters;
 import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.config.RunClasses;
 import io.faultline.config.Seeds;
 import io.faultline.config.SlotAllocatorSpec;
 import io.faultline.config.SwapAreaSpec;
-import io.faultline.config.UserClasses;
 import io.faultline.config.pattern.SplitMix64;
 
 /** Makes the slot allocator that an experiment selects. */
@@ -19,19 +19,22 @@ final class SlotAllocators {
   private SlotAllocators() {}
 
   /** A new instance of the user class that an experiment selects. */
-  static SlotAllocator userClass(Experiment experiment) {
+  static SlotAllocator userClass(Experiment experiment, RunClasses classes) {
     String name = experiment.machine().slotAllocator().word();
-    return UserClasses.create(
-        experiment, "machine.slot-allocator", "allocator", name, SlotAllocator.class);
+    return classes.create("machine.slot-allocator", "allocator", name, SlotAllocator.class);
   }
 
   /** A new allocator for an area. */
   static SlotAllocator of(
-      Experiment experiment, SwapAreaSpec area, boolean rotational, boolean synchronous) {
+      Experiment experiment,
+      RunClasses classes,
+      SwapAreaSpec area,
+      boolean rotational,
+      boolean synchronous) {
     SlotAllocatorSpec spec = experiment.machine().slotAllocator();
     Kernel kernel = spec.builtIn(experiment.kernel()).orElse(null);
     if (kernel == null) {
-      return userClass(experiment);
+      return userClass(experiment, classes);
     } else if (rotational
         ? KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
         : KernelRule.CLUSTER_LISTS.in(kernel)) {

@@ -20,6 +20,7 @@ import io.faultline.config.JitterSource;
 import io.faultline.config.KernelRule;
 import io.faultline.config.PostProcessingSpec;
 import io.faultline.config.PostProcessingSpec.BackingDev;
+import io.faultline.config.RunClasses;
 import io.faultline.config.Seeds;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TracedFiles;
@@ -61,6 +62,7 @@ final class SwapDevices {
   record FilePlace(FileSpec spec, int device, int firstPage, FilePages pages) {}
 
   private final Experiment experiment;
+  private final RunClasses classes;
   private final Indexes indexes;
 
   /** The devices with writeback or recompression. They have the first daemon threads. */
@@ -77,7 +79,8 @@ final class SwapDevices {
   final List<DevicePlace> devices = new ArrayList<>();
   final List<AreaPlace> areas = new ArrayList<>();
 
-  SwapDevices(Experiment experiment) {
+  SwapDevices(Experiment experiment, RunClasses classes) {
+    this.classes = classes;
     this.experiment = experiment;
     List<DeviceSpec> specs = experiment.devices();
     indexes = new Indexes(specs, DeviceSpec::name);
@@ -282,7 +285,8 @@ final class SwapDevices {
         Math.toIntExact(area.spec().pages()),
         experiment.machine().cpus(),
         rotational,
-        SlotAllocators.of(experiment, area.spec(), rotational, isSynchronous(area.device())));
+        SlotAllocators.of(
+            experiment, classes, area.spec(), rotational, isSynchronous(area.device())));
   }
 
   /** {@code SWP_SYNCHRONOUS_IO}. */

@@ -18,7 +18,7 @@ import io.faultline.config.DeviceSpec;
 import io.faultline.config.ErrorRates;
 import io.faultline.config.Experiment;
 import io.faultline.config.Interleaving;
-import io.faultline.config.UserClasses;
+import io.faultline.config.RunClasses;
 import io.faultline.device.DeviceQueue;
 import io.faultline.device.DriveActor;
 import io.faultline.protocol.BlockDeviceMessage;
@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +41,7 @@ public final class UserActors {
   private static final long BUSY = -1;
 
   private final Experiment experiment;
+  private final RunClasses classes;
   private final Map<String, DriveActor> givenDrives = new TreeMap<>();
   private @Nullable StatisticsActor givenStatistics;
   private final List<UserActor<?, ?>> spawned = new ArrayList<>();
@@ -50,7 +50,8 @@ public final class UserActors {
   /** While only these actors have timers and they have no request: the last timer to wait for. */
   private long idleUntil = BUSY;
 
-  UserActors(Experiment experiment) {
+  UserActors(Experiment experiment, RunClasses classes) {
+    this.classes = classes;
     this.experiment = experiment;
   }
 
@@ -79,10 +80,8 @@ public final class UserActors {
                 : "the field " + actor.getClass().getSimpleName() + "." + field.get());
       }
     }
-    return Stream.concat(
-            given.stream().<Class<?>>map(Object::getClass),
-            experiment.userClasses().stream().flatMap(name -> UserClasses.find(name).stream()))
-        .flatMap(type -> ChangingFields.staticOf(type).stream())
+    return given.stream()
+        .flatMap(actor -> ChangingFields.staticOf(actor.getClass()).stream())
         .map(field -> "the static field " + field)
         .findFirst();
   }
@@ -107,16 +106,14 @@ public final class UserActors {
     DriveActor given = givenDrives.get(device);
     return given != null && className.equals(DriveActor.class.getName())
         ? given
-        : UserClasses.create(
-            experiment, "devices." + device + ".actor", "drive", className, DriveActor.class);
+        : classes.create("devices." + device + ".actor", "drive", className, DriveActor.class);
   }
 
   private StatisticsActor statistics() {
     String className = experiment.readahead().algorithm();
     return givenStatistics != null && className.equals(StatisticsActor.class.getName())
         ? givenStatistics
-        : UserClasses.create(
-            experiment, "readahead.algorithm", "actor", className, StatisticsActor.class);
+        : classes.create("readahead.algorithm", "actor", className, StatisticsActor.class);
   }
 
   private static String title(String className, Class<?> type, String role) {

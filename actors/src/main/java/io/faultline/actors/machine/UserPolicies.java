@@ -4,6 +4,7 @@ import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.zswap.Protections;
 import io.faultline.config.Experiment;
+import io.faultline.config.RunClasses;
 import io.faultline.config.StuckCalls;
 
 /** Validates the user classes of an experiment without running it. */
@@ -23,15 +24,17 @@ public final class UserPolicies {
   }
 
   private static Experiment instantiate(Experiment experiment) {
+    RunClasses classes = new RunClasses(experiment);
     if (!experiment.readahead().proposed()) {
-      Heuristics.of(experiment);
+      Heuristics.of(experiment, classes);
     }
-    new UserActors(experiment).check();
-    Lrus.of(experiment);
-    experiment.zswap().ifPresent(zswap -> Protections.of(experiment, zswap.protection()));
+    new UserActors(experiment, classes).check();
+    Lrus.of(experiment, classes);
+    experiment.zswap().ifPresent(zswap -> Protections.of(classes, zswap.protection()));
     if (experiment.machine().slotAllocator().builtIn(experiment.kernel()).isEmpty()) {
-      SlotAllocators.userClass(experiment);
+      SlotAllocators.userClass(experiment, classes);
     }
+    classes.release();
     return experiment;
   }
 }

@@ -2,6 +2,7 @@ package io.faultline.actors.readahead;
 
 import io.faultline.config.ChangingFields;
 import io.faultline.config.Experiment;
+import io.faultline.config.RunClasses;
 import io.faultline.config.UserClasses;
 import io.faultline.config.hocon.NearestName;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class Heuristics {
    *
    * @throws io.faultline.config.ConfigError if there is no such class, or it cannot be used
    */
-  public static ReadaheadHeuristic of(Experiment experiment) {
+  public static ReadaheadHeuristic of(Experiment experiment, RunClasses classes) {
     String name = experiment.readahead().algorithm();
     if (NAMES.contains(name)) {
       return builtIn(name).heuristic().get();
@@ -65,7 +66,7 @@ public final class Heuristics {
       return new RelayedWindows(HitsHeuristic.BY_SLOTS);
     }
     ReadaheadHeuristic user =
-        UserClasses.create(experiment, "readahead.algorithm", KIND, name, ReadaheadHeuristic.class);
+        classes.create("readahead.algorithm", KIND, name, ReadaheadHeuristic.class);
     return guarded(user);
   }
 
@@ -79,7 +80,7 @@ public final class Heuristics {
    * built-in heuristic keeps nothing outside its state, so it is its own copy.
    */
   public static Supplier<ReadaheadHeuristic> copies(
-      Experiment experiment, ReadaheadHeuristic inUse, boolean byAddresses) {
+      RunClasses classes, ReadaheadHeuristic inUse, boolean byAddresses) {
     if (inUse instanceof ProposedReadahead proposed) {
       return proposed::alone;
     }
@@ -88,7 +89,13 @@ public final class Heuristics {
     }
     return () -> {
       ReadaheadHeuristic user =
-          UserClasses.isolatedCopy(experiment, guarded.user(), ReadaheadHeuristic.class);
+          classes
+              .apart()
+              .create(
+                  "readahead.algorithm",
+                  KIND,
+                  guarded.user().getClass().getName(),
+                  ReadaheadHeuristic.class);
       ReadaheadHeuristic copy = guarded(user);
       return byAddresses ? copy.byAddresses() : copy;
     };

@@ -1,7 +1,6 @@
 package io.faultline.actors.zswap;
 
-import io.faultline.config.Experiment;
-import io.faultline.config.UserClasses;
+import io.faultline.config.RunClasses;
 import io.faultline.config.ZswapSpec.Protection;
 
 /** Makes the protections that {@code zswap.shrinker-protection} can name. */
@@ -10,15 +9,11 @@ public final class Protections {
   private Protections() {}
 
   /** A new instance, for one cgroup. A user class gets the experiment's parameters. */
-  public static ShrinkerProtection of(Experiment experiment, Protection named) {
+  public static ShrinkerProtection of(RunClasses classes, Protection named) {
     return Protection.BUILT_IN.contains(named)
         ? builtIn(named)
-        : UserClasses.create(
-            experiment,
-            "zswap.shrinker-protection",
-            "protection",
-            named.word(),
-            ShrinkerProtection.class);
+        : classes.create(
+            "zswap.shrinker-protection", "protection", named.word(), ShrinkerProtection.class);
   }
 
   /** A new instance of one of {@link Protection#BUILT_IN}. */

@@ -15,6 +15,7 @@ import io.faultline.config.MachineSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.config.RunClasses;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.UserClasses;
@@ -179,7 +180,10 @@ final class Enactable {
     }
     if (UserClasses.isName(wanted.algorithm())
         && !UserClasses.implementsType(wanted.algorithm(), ReadaheadHeuristic.class)) {
-      Heuristics.of(experiment); // It says what is wrong, which would otherwise wait for the run.
+      Heuristics.of(
+          experiment,
+          new RunClasses(
+              experiment)); // It says what is wrong, which would otherwise wait for the run.
     }
     if (!ReadaheadHost.RELEASES.contains(guest.version().release())) {
       throw refusal(

@@ -3,7 +3,7 @@ package io.faultline.actors.memory.lru;
 import io.faultline.actors.memory.LruKind;
 import io.faultline.config.Experiment;
 import io.faultline.config.Lru;
-import io.faultline.config.UserClasses;
+import io.faultline.config.RunClasses;
 
 /** Finds the policy that {@code machine.lru} names. */
 public final class Lrus {
@@ -24,18 +24,16 @@ public final class Lrus {
    *
    * @throws io.faultline.config.ConfigError if it names a class that is missing or cannot be used
    */
-  public static LruKind of(Experiment experiment) {
+  public static LruKind of(Experiment experiment, RunClasses classes) {
     Lru lru = experiment.machine().lru();
     if (lru instanceof Lru.BuiltIn builtIn) {
       return of(builtIn);
     }
-    create(experiment); // fails now rather than at the first page
-    return new UserKind(() -> create(experiment));
+    create(lru, classes); // fails now rather than at the first page
+    return new UserKind(() -> create(lru, classes));
   }
 
-  private static EvictionPolicy create(Experiment experiment) {
-    String name = experiment.machine().lru().word();
-    return UserClasses.create(
-        experiment, "machine.lru", "eviction policy", name, EvictionPolicy.class);
+  private static EvictionPolicy create(Lru lru, RunClasses classes) {
+    return classes.create("machine.lru", "eviction policy", lru.word(), EvictionPolicy.class);
   }
 }
