@@ -55,9 +55,22 @@ class RecordedClassesTest {
   }
 
   @Test
+  void aStoredRecordingKnowsItsClass(@TempDir Path directory) throws IOException {
+    String recorded = "src/test/java/io/faultline/readahead/blind/HitRatioAimd.java";
+
+    assertThat(validate(STORED, recorded).exitCode()).isZero();
+    assertThat(validate(STORED, source(directory, 8)).err()).contains("differs from the one");
+  }
+
+  @Test
   void aRecordingWithoutAChecksumSaysThatItsClassIsUnchecked(@TempDir Path directory)
       throws IOException {
-    Typed old = validate(STORED, source(directory, 8));
+    TimedRecording stored = TimedRecording.read(STORED);
+    Path recording = directory.resolve("real");
+    new TimedRecording(stored.experiment(), stored.runs(), "", GuestTrace.NONE)
+        .write(ResultDirectory.at(recording.toString()));
+
+    Typed old = validate(recording, source(directory, 8));
 
     assertThat(old.exitCode()).isZero();
     assertThat(old.err()).containsOnlyOnce("HitRatioAimd is unchecked");
