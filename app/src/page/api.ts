@@ -1,6 +1,7 @@
 /** What the server says, as the records of the package `serve` have it, and how it is asked. */
 
 import { authorization } from "./token";
+import { isConsistent } from "./versions";
 
 export type Unit = "COUNT" | "TIME" | "RATE" | "SHARE";
 export type Entry = { kind: string; source: string; description: string };
@@ -191,7 +192,11 @@ async function ask(
   const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, request).catch(() => {
     throw new Error("The server is not responding. Check that faultline serve is still running.");
   });
-  if (response.ok) return response;
+  if (response.ok) {
+    if (isConsistent(response, body ? { source: JSON.parse(body).source } : parameters)) return response;
+    await response.body?.cancel();
+    throw new Error("The experiment has changed since this page first read it.");
+  }
   const why = await response.text();
   if (response.status === BUSY && tries > 1) return ask(what, parameters, signal, body, tries - 1);
   throw new Error(why.trim());

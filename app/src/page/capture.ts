@@ -12,9 +12,7 @@ export function captureDetails({ groups, advice, lacks }: CaptureAnswer): HTMLEl
     ? [
         copyable(
           h("h3", {}, best.needsReboot ? "Apply it" : "Try it"),
-          best.needsReboot
-            ? "Run this as root, and then reboot."
-            : "Run this as root. It lasts until the next boot.",
+          best.needsReboot ? "Run this as root, and then reboot." : "Run this as root. It lasts until the next boot.",
           "the commands",
           best.commands.join("\n"),
         ),

@@ -9,12 +9,15 @@ import { RunView } from "./run-view";
 import { savedView } from "./saved-view";
 import { learn } from "./terms";
 import { keepToken } from "./token";
+import { editedSentence, takeEdited } from "./versions";
 
 const VIEWS = { run: "Run", tour: "Tour", advise: "Advise" };
 const LOOK_MILLIS = 4000;
 
 async function begin(main: HTMLElement): Promise<void> {
   keepToken();
+  const edited = takeEdited();
+  if (edited) main.before(h("p", { role: "status", class: "edited" }, editedSentence(edited)));
   const state = new Link("").all();
   const view = state.view === "advise" || state.view === "tour" ? state.view : "run";
   const links = Object.entries(VIEWS).map(([key, name]) =>

@@ -4,6 +4,7 @@ import { type Entry, get, job, Latest } from "../api";
 import { button, h, Status, table } from "../dom";
 import { Link } from "../link";
 import { picker } from "../picker";
+import { editedSentence, onEdit } from "../versions";
 import { AimMenus } from "./aim";
 import { card, field, list, sentence } from "./parts";
 import { LARGEST, PastedFiles, TOO_LARGE } from "./pasted";
@@ -85,6 +86,13 @@ class AdviseView {
     );
     this.element = h("div", { class: "advise" }, h("div", { class: "question" }, this.form), this.result);
     this.acceptDrops();
+    onEdit((edited) => {
+      this.asking.stop();
+      this.progress = undefined;
+      this.answers.clear();
+      this.examined();
+      this.examine(0, () => this.status.say(editedSentence(edited)));
+    });
     this.examine();
   }
 

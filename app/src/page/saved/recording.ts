@@ -59,7 +59,7 @@ export type Validation = {
     killsAgree: number;
   };
 };
-type Step = { done: number; runs: number; validation: Validation };
+type Step = { done: number; runs: number; validation: Validation; notes: string[] };
 
 const RECLAIM = /^(pgscan|pgsteal|pgrefill|pg(de)?activate|allocstall|workingset|memory_reclaim)/;
 const MEBIBYTE = 1 << 20;
@@ -246,7 +246,7 @@ export async function showRecording(source: string, place: HTMLElement, link: Li
       ["Times within 25 %", `${summary.within25Percent} of ${summary.times}`],
       ["Settings with equal kills", `${summary.killsAgree} of ${summary.settings}`],
     ),
-    notes(remarks),
+    notes([...last.notes, ...remarks]),
   );
   lead.replaceChildren(...result.childNodes);
   place.append(...verdicts(last.validation));

@@ -2,6 +2,7 @@
 
 import "./access";
 import "./run";
+import "./edits";
 import "./saved";
 import "./map";
 import "./watch";

@@ -19,8 +19,9 @@ import java.util.function.Function;
  * What a visitor has picked, and how they have changed its settings.
  *
  * @param command what gives this run, typed where the server was started
+ * @param version see {@link Versions}
  */
-record Choice(ExperimentReader reader, Experiment experiment, String command) {
+record Choice(ExperimentReader reader, Experiment experiment, String command, String version) {
 
   /** A cell of a map has no file of its own, so the page offers its experiment under this name. */
   private static final String CELL_FILE = "cell.conf";
@@ -29,7 +30,7 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
   static final String SAVED_FILE = "experiment.conf";
 
   Choice(ExperimentReader reader, String command) {
-    this(reader, reader.read(), command);
+    this(reader, reader.read(), command, "");
   }
 
   /**
@@ -38,7 +39,7 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
    * @throws Refusal or {@link ConfigError}, with what is wrong
    */
   static Choice of(Function<String, Optional<String>> parameters, Folders folders, Limits limits) {
-    Settings settings = new Settings(reader(parameters, folders), parameters, limits);
+    Settings settings = settings(parameters, folders, limits);
     settings.refuseUnknownValues();
     Draft result = settings.result();
     limits.check(result.experiment());
@@ -52,13 +53,14 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
     if (!result.experiment().userClasses().isEmpty()) {
       OwnClasses.classPath().ifPresent(path -> Collections.addAll(words, "--class-path", path));
     }
-    return new Choice(result.reader(), result.experiment(), ShellWords.line(words));
+    return new Choice(
+        result.reader(), result.experiment(), ShellWords.line(words), settings.version());
   }
 
   /** The settings that apply to a request. A value that is not offered is ignored. */
-  static List<Settings.Shown> settings(
+  static Settings settings(
       Function<String, Optional<String>> parameters, Folders folders, Limits limits) {
-    return new Settings(reader(parameters, folders), parameters, limits).shown();
+    return new Settings(reader(parameters, folders), parameters, limits);
   }
 
   private static ExperimentReader reader(

@@ -59,6 +59,7 @@ final class Inquiry implements Jobs.Job {
   private final Posted posted;
   private final Map<Path, String> texts;
   private final String source;
+  private final String version;
   private final ExperimentReader reader;
   private final Triage triage;
   private final Limits limits;
@@ -85,6 +86,7 @@ final class Inquiry implements Jobs.Job {
             ? Optional.empty()
             : Optional.of(PastedMachine.ofTexts(texts, workload, scenario));
     reader = pasted.map(PastedMachine::readerForAdvice).orElseGet(workload::orElseThrow);
+    version = workload.map(stated -> Versions.of(stated, reader.read())).orElse("");
     boolean trace = source.contains("/") && TraceExperiment.isTrace(source);
     triage =
         new Triage(
@@ -96,6 +98,11 @@ final class Inquiry implements Jobs.Job {
     if (!triage.assumesWorkload()) {
       limits.check(triage.consultation().largestRun(), "advise");
     }
+  }
+
+  /** That of the workload; see {@link Versions}. */
+  String version() {
+    return version;
   }
 
   static boolean isAboutCapture(Posted posted, Folders folders) {

@@ -14,6 +14,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
 import io.faultline.study.runs.ResultCache;
 import io.faultline.sweep.results.SweepReport;
+import io.faultline.trace.HeldTraces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -60,7 +61,10 @@ record Routes(
           CHARTS + "uPlot.min.css");
 
   HttpResponse answer(HttpRequest request) {
-    return servedOrRefused(request)
+    Versions versions = new Versions();
+    return new HeldTraces()
+        .during(() -> servedOrRefused(request, versions))
+        .addHeaders(versions.headers())
         .addHeaders(gate.token().cookieFor(request).stream().toList())
         .addHeader(RawHeader.create("Referrer-Policy", "same-origin"))
         .addHeader(
@@ -72,23 +76,26 @@ record Routes(
   }
 
   /** The preview of a capture sends the page to its run, which has the advice. */
-  private HttpResponse advised(Posted posted, boolean preview)
+  private HttpResponse advised(Posted posted, boolean preview, Versions versions)
       throws IOException, InterruptedException {
     if (preview && Inquiry.isAboutCapture(posted, folders)) {
       return json(Map.of("capture", true));
     }
     Inquiry inquiry = new Inquiry(posted, folders, limits);
+    versions.add(inquiry.version());
     return preview ? json(inquiry.preview()) : events(inquiry);
   }
 
-  private HttpResponse servedOrRefused(HttpRequest request) {
+  private HttpResponse servedOrRefused(HttpRequest request, Versions versions) {
     try {
       gate.check(request);
       if (request.getUri().path().equals(Gate.POSTED)) {
         return advised(
-            Posted.read(request.entity()), request.getUri().query().get("preview").isPresent());
+            Posted.read(request.entity()),
+            request.getUri().query().get("preview").isPresent(),
+            versions);
       }
-      return served(request.getUri().path(), request.getUri().query());
+      return served(request.getUri().path(), request.getUri().query(), versions);
     } catch (Refusal refusal) {
       return refusal.status == Refusal.NO_TOKEN
           ? locked(request, refusal)
@@ -101,14 +108,19 @@ record Routes(
     }
   }
 
-  private HttpResponse served(String path, Query query) throws IOException, InterruptedException {
+  private HttpResponse served(String path, Query query, Versions versions)
+      throws IOException, InterruptedException {
     if (path.startsWith("/api/")) {
       refuseRepeated(query);
     }
     return switch (path) {
       case "/api/catalogue" ->
           json(new Offer(catalogue.entries(), folders.entries(), Glossary.read().terms()));
-      case "/api/settings" -> json(Choice.settings(parameters(query, ""), folders, limits));
+      case "/api/settings" -> {
+        Settings settings = Choice.settings(parameters(query, ""), folders, limits);
+        versions.add(settings.version());
+        yield json(settings.shown());
+      }
       case "/api/work" -> json(FinishedWork.read(source(query, ""), folders));
       case "/api/sweeps" -> json(folders.sweeps());
       case "/api/progress" -> json(folders.sweep(source(query, "")).progress());
@@ -130,29 +142,43 @@ record Routes(
       case "/api/cell" ->
           events(new MapJobs(folders, limits, caches).cell(key -> required(query, key)));
       case "/api/validation" -> events(Recordings.validation(source(query, ""), folders, limits));
-      case "/api/run" -> events(Jobs.run(choice(query, "")));
+      case "/api/run" -> events(Jobs.run(choice(query, "", versions)));
       case "/api/film" ->
           events(
               Jobs.film(
-                  choice(query, ""), nanos(query, "from"), nanos(query, "to"), firstSlot(query)));
-      case "/api/report" -> events(Jobs.report(choice(query, "")));
-      case "/api/bottlenecks" -> events(Jobs.bottlenecks(choice(query, ""), caches.get()));
-      case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), nanos(query, "after")));
+                  choice(query, "", versions),
+                  nanos(query, "from"),
+                  nanos(query, "to"),
+                  firstSlot(query)));
+      case "/api/report" -> events(Jobs.report(choice(query, "", versions)));
+      case "/api/bottlenecks" ->
+          events(Jobs.bottlenecks(choice(query, "", versions), caches.get()));
+      case "/api/decisions" ->
+          events(Jobs.decisions(choice(query, "", versions), nanos(query, "after")));
       case "/api/faults" ->
-          events(Jobs.faults(choice(query, ""), FaultParameters.query(query::get)));
+          events(Jobs.faults(choice(query, "", versions), FaultParameters.query(query::get)));
       case "/api/chance" ->
-          events(Jobs.chance(choice(query, ""), choice(query, "b."), caches.get()));
+          events(
+              Jobs.chance(
+                  choice(query, "", versions), choice(query, "b.", versions), caches.get()));
       case "/api/versus" ->
-          events(Jobs.versus(choice(query, ""), choice(query, "b."), caches.get()));
-      case "/api/bisect" -> json(Bisectable.of(choice(query, ""), choice(query, "b.")));
+          events(
+              Jobs.versus(
+                  choice(query, "", versions), choice(query, "b.", versions), caches.get()));
+      case "/api/bisect" ->
+          json(Bisectable.of(choice(query, "", versions), choice(query, "b.", versions)));
       case "/api/comparison" ->
-          events(Jobs.comparison(choice(query, ""), choice(query, "b."), caches.get()));
+          events(
+              Jobs.comparison(
+                  choice(query, "", versions), choice(query, "b.", versions), caches.get()));
       default -> file(path);
     };
   }
 
-  private Choice choice(Query query, String prefix) {
-    return Choice.of(parameters(query, prefix), folders, limits);
+  private Choice choice(Query query, String prefix, Versions versions) {
+    Choice choice = Choice.of(parameters(query, prefix), folders, limits);
+    versions.add(choice.version());
+    return choice;
   }
 
   private static void refuseRepeated(Query query) {

@@ -55,12 +55,14 @@ final class Settings {
   /** By key: why a change of the kernel was ignored. */
   private final Map<String, String> ignored = new LinkedHashMap<>();
 
+  private final String version;
   private Draft draft;
 
   Settings(ExperimentReader reader, Function<String, Optional<String>> asked, Limits limits) {
     this.asked = asked;
     this.limits = limits;
     draft = Draft.of(reader);
+    version = Versions.of(reader, draft.experiment());
     apply(MachineSettings.kernel(draft.experiment()));
     applyTogether(KernelSettings.rules(draft.experiment().kernel()));
     applyTogether(KernelSettings.patches(draft.experiment().kernel()));
@@ -142,6 +144,11 @@ final class Settings {
     return limits.allow(goal) && reached.draft.experiment().sha256().equals(goal.sha256())
         ? Optional.of(parameters)
         : Optional.empty();
+  }
+
+  /** That of the experiment without the changes; see {@link Versions}. */
+  String version() {
+    return version;
   }
 
   /** The experiment with all changes. */

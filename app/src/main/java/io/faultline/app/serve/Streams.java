@@ -12,9 +12,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Json;
+import io.faultline.trace.HeldTraces;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Runs jobs, each on a thread of its own and for as long as somebody listens to its server-sent
@@ -50,12 +53,15 @@ final class Streams {
     Pair<SourceQueueWithComplete<ByteString>, Source<ByteString, NotUsed>> ends =
         Source.<ByteString>queue(2, OverflowStrategy.dropHead()).preMaterialize(system);
     SourceQueueWithComplete<ByteString> events = ends.first();
+    // A job may read its experiment again, and must get the traces that its request has read.
+    Function<Consumer<Object>, Object> run = HeldTraces.carried(job::run);
     Thread thread =
         new Thread(
             () -> {
               try {
                 events.offer(
-                    event("done", job.run(progress -> events.offer(event("progress", progress)))));
+                    event(
+                        "done", run.apply(progress -> events.offer(event("progress", progress)))));
               } catch (RuntimeException | OutOfMemoryError e) {
                 events.offer(event("failed", Failures.describe(e)));
               } finally {

@@ -70,9 +70,10 @@ class BoundaryTest {
 
   private Object settings(String source) {
     return Choice.settings(
-        key -> Optional.of(source).filter(any -> key.equals("source")),
-        folders,
-        new Limits(1, Long.MAX_VALUE));
+            key -> Optional.of(source).filter(any -> key.equals("source")),
+            folders,
+            new Limits(1, Long.MAX_VALUE))
+        .shown();
   }
 
   private Supplier<Object> experiment(String text) throws IOException {

@@ -50,7 +50,7 @@ class SettingsTest {
   }
 
   private static List<Shown> shown(String query) {
-    return Choice.settings(asked(query), NONE, LIMITS);
+    return Choice.settings(asked(query), NONE, LIMITS).shown();
   }
 
   private static Optional<Shown> shown(String query, String key) {
@@ -94,7 +94,7 @@ class SettingsTest {
 
   @Test
   void aValuePastTheLimitsIsNotOffered() {
-    assertThat(Choice.settings(asked("mixed"), NONE, new Limits(1, 50_000)))
+    assertThat(Choice.settings(asked("mixed"), NONE, new Limits(1, 50_000)).shown())
         .filteredOn(setting -> setting.key().equals("random"))
         .flatExtracting(Shown::values)
         .containsExactly("0", "1", "2");
