@@ -116,7 +116,7 @@ public final class ExperimentReader {
 
   /** The same with the presets of any version. */
   public static ExperimentReader of(String presetOrFile, BundledFiles bundled) {
-    if (Presets.names().contains(presetOrFile)) {
+    if (Presets.names().contains(presetOrFile) || Presets.QUESTIONS.contains(presetOrFile)) {
       return preset(presetOrFile, bundled);
     }
     if (TraceExperiment.isTrace(presetOrFile)) {
@@ -176,12 +176,12 @@ public final class ExperimentReader {
     if (text.isBlank()) {
       throw new ConfigError(file + " is empty");
     }
-    Path directory = file.toAbsolutePath().getParent();
+
     Set<Path> files = new LinkedHashSet<>(List.of(file));
     Config located =
         TraceReader.located(
-            parseFile(file, guard.andThen(files::add), bundled, options),
-            directory == null ? Path.of("/") : directory);
+            TracePaths.located(parseFile(file, guard.andThen(files::add), bundled, options), file),
+            Path.of(""));
     ForeignFile.refuseLookalike(file, text, located.root());
     TraceReader.files(located).forEach(guard);
     List<String> notes = new ArrayList<>(RepeatedBlocks.in(file.toString(), text));
@@ -252,7 +252,12 @@ public final class ExperimentReader {
    * @throws ConfigError if it has a syntax error
    */
   public static ExperimentReader text(String name, String hocon) {
-    return parsed(name, name, hocon, BundledFiles.current());
+    return text(name, name, hocon);
+  }
+
+  /** The same for a text that messages call by another name, its {@code source}. */
+  public static ExperimentReader text(String name, String source, String hocon) {
+    return parsed(name, source, hocon, BundledFiles.current());
   }
 
   /**

@@ -3,11 +3,8 @@ package io.faultline.config;
 import io.faultline.config.hocon.BundledFiles;
 import io.faultline.config.hocon.Section;
 import io.faultline.config.hocon.TypingSlip;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The experiments that ship inside the jar. */
 public final class Presets {
@@ -127,15 +124,6 @@ public final class Presets {
    */
   public static Experiment read(String name) {
     return ExperimentReader.preset(name).read();
-  }
-
-  /** The note for a bundled name that a file in a directory has too; empty if no file has it. */
-  public static Optional<String> noteOnHiddenFile(String name, Path directory) {
-    return Files.isRegularFile(directory.resolve(name))
-        ? Optional.of(
-            "using the bundled %1$s, not the file of that name; write ./%1$s to use the file"
-                .formatted(name))
-        : Optional.empty();
   }
 
   static void requireKnown(String name) {

@@ -74,7 +74,7 @@ public final class TraceExperiment {
     if (typed.equals(STANDARD_INPUT) || typed.startsWith(TraceReader.CAPTURE)) {
       return true;
     }
-    if (Presets.names().contains(typed) || HoconFile.hasExtension(typed) || typed.isBlank()) {
+    if (InputName.isBundledWorkload(typed) || HoconFile.hasExtension(typed) || typed.isBlank()) {
       return false;
     }
     Path file = HoconFile.pathOf(typed);

@@ -205,16 +205,21 @@ public final class TraceReader {
   private static Config located(
       Config experiment, String process, ConfigValue file, Path directory) {
     String stated = String.valueOf(file.unwrapped());
-    if (stated.equals(STANDARD_INPUT)
-        || isBundled(stated)
-        || stated.isBlank()
-        || stated.indexOf('\0') >= 0) {
+    if (!isPath(stated)) {
       return experiment;
     }
     String absolute = directory.toAbsolutePath().resolve(stated).normalize().toString();
     return experiment.withValue(
         ConfigUtil.joinPath("processes", process, KEY),
         ConfigValueFactory.fromAnyRef(absolute).withOrigin(file.origin()));
+  }
+
+  /** Whether the name of a trace is the path of a file. */
+  static boolean isPath(String stated) {
+    return !(stated.equals(STANDARD_INPUT)
+        || isBundled(stated)
+        || stated.isBlank()
+        || stated.indexOf('\0') >= 0);
   }
 
   /** The files that an experiment names as traces, standard input too. */

@@ -1,7 +1,7 @@
 package io.faultline.admin.pasted;
 
 import io.faultline.config.ConfigError;
-import io.faultline.config.Presets;
+import io.faultline.config.InputName;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.hocon.ForeignFile;
 import io.faultline.config.hocon.HoconFile;
@@ -98,9 +98,7 @@ public final class PastedFiles {
 
   /** Whether it names a directory, or a file that is no pasted file, experiment or trace. */
   public static boolean isUnrelated(String typed) {
-    if (Presets.names().contains(typed)
-        || Presets.QUESTIONS.contains(typed)
-        || typed.endsWith(".conf")) {
+    if (InputName.isBundledWorkload(typed) || typed.endsWith(".conf")) {
       return false;
     }
     Path file = HoconFile.pathOf(typed);
@@ -114,7 +112,7 @@ public final class PastedFiles {
   }
 
   private static boolean isFile(String typed) {
-    if (Presets.names().contains(typed)) {
+    if (InputName.isBundledWorkload(typed)) {
       return false;
     }
     Path file = HoconFile.pathOf(typed);

@@ -66,7 +66,7 @@ public final class ShowCommand implements Callable<Integer> {
     if (name.equals("reference")
         || CurvePlan.names().contains(name)
         || SweepPresets.names().contains(name)) {
-      choice.inputs().noteHiddenFile(name);
+      choice.inputs().refuseHiddenFile(name);
     }
     if (name.equals("reference")) {
       choice.inputs().refuseOverrides();

@@ -211,9 +211,7 @@ public final class RecordCommand implements Callable<Integer> {
 
   private ExperimentReader reader() {
     String typed = experiment.inputs().typed();
-    return !experiment.inputs().hasPastedFiles()
-            && Presets.QUESTIONS.contains(typed)
-            && !Files.exists(Path.of(typed))
+    return !experiment.inputs().hasPastedFiles() && Presets.QUESTIONS.contains(typed)
         ? experiment.inputs().overridden(ExperimentReader.preset(typed))
         : experiment.inputs().reader();
   }

@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.config.InputName;
 import io.faultline.lab.input.Inputs;
 import io.faultline.study.compare.CurvePlan;
 import io.faultline.study.compare.CurveRequest;
@@ -82,7 +83,9 @@ final class BundledMaps {
               limits.check(experiment, "curve");
               progress.accept((double) started.incrementAndGet() / all.get());
             });
-    Inputs inputs = new Inputs(List.of(name), List.of(), Inputs.ForTraces.DEFAULT, note -> {});
+    Inputs inputs =
+        new Inputs(
+            List.of(InputName.BUNDLED + name), List.of(), Inputs.ForTraces.DEFAULT, note -> {});
     CurveStudy study =
         new CurveStudy(
             new CurveRequest(inputs, null, null, false, List.of(), null, null),

@@ -18,6 +18,7 @@ import java.io.File;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -77,33 +78,46 @@ public final class StrictIncluder
     if (what.matches("[a-zA-Z]{2,}:.*")) {
       throw refused(what);
     }
+    if (from != null && EXTENSIONS.stream().noneMatch(what::endsWith)) {
+      Optional<Path> found = onlyCandidate(from.resolveSibling(HoconFile.pathOf(what)));
+      if (found.isPresent()) {
+        return includeFile(context, new File(what));
+      }
+    }
     return standard().include(new Required(context, files, bundled, from, depth), what);
   }
 
   @Override
   public ConfigObject includeFile(ConfigIncludeContext context, File what) {
-    Path file = what.toPath();
+    Path file = from == null ? what.toPath() : from.resolveSibling(what.toPath());
     ConfigParseOptions options = context.parseOptions();
     files.accept(file);
     Pipes.announce(file);
-    if (Files.exists(file)) {
-      return new HoconFile(file, files, bundled, options, depth).parse(options);
+    // the standard includer would add the extensions too, and read the files unannounced
+    Optional<Path> found = onlyCandidate(file);
+    return found.isPresent()
+        ? new HoconFile(found.get(), files, bundled, options, depth).parse(options)
+        : ((ConfigIncluderFile) standard())
+            .includeFile(new Required(context, files, bundled, from, depth), file.toFile());
+  }
+
+  /** The file that an include means, which may leave out the extension. */
+  private Optional<Path> onlyCandidate(Path file) {
+    List<Path> named = new ArrayList<>(List.of(file));
+    if (EXTENSIONS.stream().noneMatch(file.toString()::endsWith)) {
+      EXTENSIONS.forEach(extension -> named.add(Path.of(file + extension)));
     }
-    // the standard includer would add these extensions too, and read the files unannounced
-    if (EXTENSIONS.stream().noneMatch(what.getName()::endsWith)) {
-      List<Path> named = EXTENSIONS.stream().map(extension -> Path.of(what + extension)).toList();
-      named.forEach(files);
-      Optional<ConfigObject> merged =
-          named.stream()
-              .filter(Files::exists)
-              .map(found -> new HoconFile(found, files, bundled, options, depth).parse(options))
-              .reduce(ConfigObject::withFallback);
-      if (merged.isPresent()) {
-        return merged.get();
-      }
+    named.forEach(files);
+    if (named.size() > 1) {
+      named.removeIf(Files::isDirectory);
     }
-    return ((ConfigIncluderFile) standard())
-        .includeFile(new Required(context, files, bundled, from, depth), what);
+    named.removeIf(each -> !Files.exists(each));
+    if (named.size() > 1) {
+      throw new ConfigError(
+          "%san include could mean %s or %s; write the extension, or rename a file that has none"
+              .formatted(from == null ? "" : from + ": ", named.get(0), named.get(1)));
+    }
+    return named.stream().findFirst();
   }
 
   @Override

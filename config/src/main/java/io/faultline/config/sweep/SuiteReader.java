@@ -8,8 +8,9 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
-import io.faultline.config.Presets;
+import io.faultline.config.InputName;
 import io.faultline.config.TraceExperiment;
+import io.faultline.config.TracePaths;
 import io.faultline.config.TraceReader;
 import io.faultline.config.TraceSpec;
 import io.faultline.config.hocon.BundledFiles;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the workloads that a suite or a sweep lists. */
 public final class SuiteReader {
@@ -33,7 +35,7 @@ public final class SuiteReader {
   private static final int MAX_DEPTH = 8;
 
   private final String source;
-  private final Path directory;
+  private final @Nullable Path directory;
   private final BundledFiles bundled;
 
   /** How many files lead to this one by selecting a row of the next. */
@@ -43,13 +45,13 @@ public final class SuiteReader {
    * A reader for one file.
    *
    * @param source what messages call the file
-   * @param directory where its relative paths start
+   * @param directory where its relative paths start; null for a bundled one, which names no files
    */
-  SuiteReader(String source, Path directory, BundledFiles bundled) {
+  SuiteReader(String source, @Nullable Path directory, BundledFiles bundled) {
     this(source, directory, bundled, 0);
   }
 
-  private SuiteReader(String source, Path directory, BundledFiles bundled, int depth) {
+  private SuiteReader(String source, @Nullable Path directory, BundledFiles bundled, int depth) {
     this.depth = depth;
     this.source = source;
     this.directory = directory;
@@ -70,10 +72,9 @@ public final class SuiteReader {
     return parsed(named, bundled)
         .map(
             suite -> {
-              Path parent = HoconFile.pathOf(named).getParent();
               return new SuiteReader(
                       Suites.isBundled(named) ? "suite " + named : named,
-                      Objects.requireNonNullElse(parent, Path.of("")),
+                      Suites.isBundled(named) ? null : InputName.directoryOf(Path.of(named)),
                       bundled,
                       depth)
                   .suite(suite.root());
@@ -87,23 +88,34 @@ public final class SuiteReader {
    * @throws ConfigError if the suite is invalid or has no such row
    */
   public static Optional<ExperimentReader> row(String named) {
-    return new SuiteReader(named, Path.of(""), BundledFiles.current()).selected(named);
+    return new SuiteReader(named, null, BundledFiles.current()).selected(named, named);
   }
 
-  private Optional<ExperimentReader> selected(String named) {
-    Path file = HoconFile.pathOf(located(named));
-    if (Files.exists(file) && !Files.isDirectory(file)) {
+  /** The names of the rows of a bundled suite, none of which is read. */
+  static List<String> rowNames(String suite) {
+    return parsed(suite, BundledFiles.current()).orElseThrow().getList(WORKLOADS).stream()
+        .map(
+            row ->
+                row instanceof ConfigObject object
+                    ? object.toConfig().getString(object.containsKey(NAME) ? NAME : EXPERIMENT)
+                    : String.valueOf(row.unwrapped()))
+        .toList();
+  }
+
+  /** The row that a resolved name selects, under the name that was written. */
+  private Optional<ExperimentReader> selected(String named, String written) {
+    Path file = HoconFile.pathOf(named);
+    if (Files.exists(file) && !Files.isDirectory(file) && !Suites.hasRow(named)) {
       return Optional.empty();
     }
     // Both the path of a suite and the name of a row may contain slashes.
     for (int slash = named.indexOf('/', 1); slash > 0; slash = named.indexOf('/', slash + 1)) {
-      String suite = named.substring(0, slash);
-      if (suite.isBlank()) {
+      String path = named.substring(0, slash);
+      if (path.isBlank()) {
         continue;
       }
-      String path = Suites.isBundled(suite) ? suite : directory.resolve(suite).toString();
       if (isSuite(path)) {
-        return Optional.of(rowOf(path, named.substring(slash + 1)).renamed(named));
+        return Optional.of(rowOf(path, named.substring(slash + 1)).renamed(written));
       }
       if (Files.isRegularFile(Path.of(path)) && !TraceExperiment.isTrace(path)) {
         ExperimentReader.parseFile(Path.of(path), bundled); // reports a syntax error
@@ -155,14 +167,15 @@ public final class SuiteReader {
       String text = bundled.text(Suites.path(named), () -> Suites.text(named));
       return Optional.of(ExperimentReader.parseText("suite " + named, text, bundled));
     }
-    if (Presets.names().contains(named)
+    if (InputName.isBundledWorkload(named)
         || !Files.isRegularFile(HoconFile.pathOf(named))
         || TraceExperiment.isTrace(named)) {
       return Optional.empty();
     }
     try {
       return Optional.of(ExperimentReader.parseFile(Path.of(named), bundled))
-          .filter(file -> file.root().containsKey(WORKLOADS));
+          .filter(file -> file.root().containsKey(WORKLOADS))
+          .map(file -> TracePaths.located(file, Path.of(named)));
     } catch (ConfigError e) {
       return Optional.empty(); // reading it as an experiment reports the error
     }
@@ -188,7 +201,7 @@ public final class SuiteReader {
   /** Whether the experiment of a sweep is several workloads. */
   boolean isAxis(ConfigValue experiment) {
     return experiment instanceof ConfigList
-        || (experiment.unwrapped() instanceof String named && isSuite(located(named)));
+        || (experiment.unwrapped() instanceof String named && isSuite(located(named, experiment)));
   }
 
   private List<Workload> listed(
@@ -206,13 +219,15 @@ public final class SuiteReader {
         Workload workload = described(object, shared);
         named.add(Map.entry(workload.name(), List.of(workload)));
       } else if (element.valueType() == ConfigValueType.STRING) {
-        String name = String.valueOf(element.unwrapped());
+        String written = String.valueOf(element.unwrapped());
+        String name = InputName.plain(written);
         Optional<List<Workload>> suite =
-            allowsSuites ? read(located(name), bundled, depth) : Optional.empty();
+            allowsSuites ? read(located(written, element), bundled, depth) : Optional.empty();
         named.add(
             Map.entry(
                 name,
-                suite.orElseGet(() -> List.of(new Workload(name, set(member(name), shared))))));
+                suite.orElseGet(
+                    () -> List.of(new Workload(name, set(member(written, element), shared))))));
       } else {
         throw new ConfigError(
             source + ": each element of " + key + " must be a preset, a file or an object { ... }");
@@ -233,12 +248,16 @@ public final class SuiteReader {
     ExperimentReader reader;
     if (object.get(EXPERIMENT) instanceof ConfigObject inline) {
       name = section.text(NAME, "the name of the workload");
-      ConfigObject located = TraceReader.located(inline.toConfig(), directory).root();
-      reader = inline(source + " (" + name + ")", located);
+      ConfigObject located = TraceReader.located(inline.toConfig(), Path.of("")).root();
+      String title = source + " (" + name + ")";
+      reader = inline(title, title, located);
     } else {
       String named = section.text(EXPERIMENT, "a preset, a file or an object { ... }");
-      name = object.containsKey(NAME) ? section.text(NAME, "the name of the workload") : named;
-      reader = member(named);
+      name =
+          object.containsKey(NAME)
+              ? section.text(NAME, "the name of the workload")
+              : InputName.plain(named);
+      reader = member(named, Objects.requireNonNull(object.get(EXPERIMENT)));
     }
     if (name.isBlank()) {
       throw section.error(NAME, "must not be empty");
@@ -254,45 +273,42 @@ public final class SuiteReader {
     return new Workload(name.strip(), whole);
   }
 
-  private ExperimentReader member(String named) {
-    if (isSuite(located(named))) {
+  private ExperimentReader member(String named, ConfigValue place) {
+    if (isSuite(located(named, place))) {
       throw new ConfigError(
           source + ": " + named + " is a suite, so it cannot be a workload; use include instead");
     }
-    return experiment(named);
+    return experiment(named, place);
   }
 
   /** An experiment that is written as an object. */
-  static ExperimentReader inline(String name, ConfigObject experiment) {
+  static ExperimentReader inline(String name, String source, ConfigObject experiment) {
     return ExperimentReader.text(
-        name, ExperimentReader.renderable(experiment).render(ConfigRenderOptions.concise()));
+        name,
+        source,
+        ExperimentReader.renderable(experiment).render(ConfigRenderOptions.concise()));
   }
 
   /** A preset, an experiment file, a trace or a row of a suite. */
-  ExperimentReader experiment(String named) {
-    Optional<ExperimentReader> row = selected(named);
+  ExperimentReader experiment(String named, ConfigValue place) {
+    String located = located(named, place);
+    Optional<ExperimentReader> row = selected(located, InputName.plain(named));
     if (row.isPresent()) {
       return row.get();
     }
-    String located = located(named);
     ExperimentReader reader = ExperimentReader.of(located, bundled);
-    if (Presets.names().contains(named)) {
-      return noting(reader, Presets.noteOnHiddenFile(named, directory).stream().toList());
-    }
     return TraceExperiment.isTrace(located) ? ofTrace(reader) : reader;
   }
 
-  static ExperimentReader noting(ExperimentReader reader, List<String> notes) {
-    return notes.isEmpty() ? reader : reader.replaced(reader.layered(), List.of(), notes);
-  }
-
-  private String located(String named) {
-    boolean meansAFile =
-        named.contains("/")
-            || named.contains(".")
-            || (!Presets.names().contains(named)
-                && Files.isRegularFile(directory.resolve(HoconFile.pathOf(named))));
-    return meansAFile ? directory.resolve(HoconFile.pathOf(named)).toString() : named;
+  /** Resolves a name, which is the text of the value {@code place}. */
+  private String located(String named, ConfigValue place) {
+    try {
+      return directory == null
+          ? named
+          : InputName.workload(named, InputName.directoryOf(place, directory));
+    } catch (ConfigError e) {
+      throw new ConfigError(source + ": " + e.getMessage(), e);
+    }
   }
 
   /** The machine that a bare trace runs on is chosen by the program, so it counts as a preset. */

@@ -17,16 +17,23 @@ public final class Suites {
     return NAMES;
   }
 
-  /** Whether an argument means a bundled suite. A user's file of the same name comes first. */
+  /** Whether a bundled suite has this name. */
   public static boolean isBundled(String typed) {
-    return NAMES.contains(typed) && !new File(typed).isFile();
+    return NAMES.contains(typed);
+  }
+
+  /** Whether {@code SUITE/NAME} is a row of a bundled suite. */
+  public static boolean hasRow(String typed) {
+    String[] parts = typed.split("/", 2);
+    return parts.length == 2
+        && isBundled(parts[0])
+        && SuiteReader.rowNames(parts[0]).contains(parts[1]);
   }
 
   /** Whether an argument means the bundled captures, or one of them. */
   public static boolean namesCaptures(String typed) {
     return (typed + "/").startsWith(OF_CAPTURES + "/")
-        && isBundled(OF_CAPTURES)
-        && !new File(typed).isFile();
+        && (isBundled(typed) || !new File(typed).isFile() || hasRow(typed));
   }
 
   /** What a suite covers, in one sentence: the comment that it begins with. */

@@ -12,9 +12,10 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.ErrorList;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.InputName;
 import io.faultline.config.Interleaving;
 import io.faultline.config.KernelKeys;
-import io.faultline.config.Presets;
+import io.faultline.config.TracePaths;
 import io.faultline.config.hocon.BundledFiles;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.NearestName;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,12 +47,13 @@ public final class SweepReader {
   private static final int MOST_VALUES = 100_000;
 
   private final String source;
-  private final Path directory;
+  private final @Nullable Path directory;
   private final Section top;
   private final ConfigObject root;
   private final BundledFiles bundled;
 
-  private SweepReader(String source, Path directory, Config config, BundledFiles bundled) {
+  private SweepReader(
+      String source, @Nullable Path directory, Config config, BundledFiles bundled) {
     this.bundled = bundled;
     this.source = source;
     this.directory = directory;
@@ -69,7 +72,7 @@ public final class SweepReader {
 
   /** The name that the sweep has if it can be read. */
   public static String name(String presetOrFile) {
-    return ExperimentReader.nameOf(HoconFile.pathOf(presetOrFile));
+    return ExperimentReader.nameOf(HoconFile.pathOf(InputName.plain(presetOrFile)));
   }
 
   /**
@@ -87,24 +90,31 @@ public final class SweepReader {
   public static List<SweepSpec> readings(String presetOrFile, SweepSpec stored) {
     List<SweepSpec> readings = new ArrayList<>();
     for (BundledFiles bundled : stored.startedWith()) {
-      try {
-        readings.add(read(presetOrFile, bundled));
-      } catch (ConfigError e) {
-        // The stored sweep was valid with these files, so this is another one.
+      // Up to 0.6.0, the paths of a sweep's own traces started at the current directory.
+      for (boolean locatesTraces : List.of(true, false)) {
+        try {
+          readings.add(read(presetOrFile, bundled, locatesTraces));
+        } catch (ConfigError e) {
+          // The stored sweep was valid with these files, so this is another one.
+        }
       }
     }
     return readings;
   }
 
-  static SweepSpec read(String presetOrFile, BundledFiles bundled) {
+  static SweepSpec read(String named, BundledFiles bundled) {
+    return read(named, bundled, true);
+  }
+
+  private static SweepSpec read(String named, BundledFiles bundled, boolean locatesTraces) {
+    String presetOrFile = InputName.unique(named, Path.of(""), SweepPresets.names()::contains);
     if (SweepPresets.names().contains(presetOrFile)) {
       String source = "preset " + presetOrFile;
       String text =
           bundled.text(SweepPresets.path(presetOrFile), () -> SweepPresets.text(presetOrFile));
       return new SweepReader(
-              source, Path.of(""), ExperimentReader.parseText(source, text, bundled), bundled)
-          .spec(
-              presetOrFile, Presets.noteOnHiddenFile(presetOrFile, Path.of("")).stream().toList());
+              source, null, ExperimentReader.parseText(source, text, bundled), bundled)
+          .spec(presetOrFile);
     }
     Path file = HoconFile.pathOf(presetOrFile);
     if (!presetOrFile.contains("/") && !presetOrFile.contains(".") && !file.toFile().exists()) {
@@ -120,7 +130,7 @@ public final class SweepReader {
               + "\nthe bundled sweeps are "
               + String.join(", ", SweepPresets.names()));
     }
-    Path parent = file.getParent();
+
     Config config = ExperimentReader.parseFile(file, bundled);
     if (config.root().containsKey(SuiteReader.WORKLOADS) && !config.root().containsKey(AXES)) {
       throw isASuite(presetOrFile);
@@ -136,8 +146,12 @@ public final class SweepReader {
                 + " is an experiment, not a sweep; use 'faultline run', or name it as the experiment of a sweep file");
       }
     }
-    return new SweepReader(presetOrFile, parent == null ? Path.of("") : parent, config, bundled)
-        .spec(ExperimentReader.nameOf(file), List.of());
+    return new SweepReader(
+            presetOrFile,
+            InputName.directoryOf(file),
+            locatesTraces ? TracePaths.located(config, file) : config,
+            bundled)
+        .spec(ExperimentReader.nameOf(file));
   }
 
   private static ConfigError isASuite(String name) {
@@ -145,7 +159,7 @@ public final class SweepReader {
         name + " is a suite, not a sweep; write a sweep file with axes.experiment = " + name);
   }
 
-  private SweepSpec spec(String name, List<String> notes) {
+  private SweepSpec spec(String name) {
     top.accept(List.of(EXPERIMENT, SET, AXES, SEEDS, INTERLEAVINGS, METRICS));
     top.refuseOthers();
     List<String> settings = settings(source, root);
@@ -154,8 +168,7 @@ public final class SweepReader {
     List<SweepSpec.Member> members = members(workloads, settings);
     List<ExperimentReader> bases =
         members.isEmpty()
-            ? List.of(
-                SuiteReader.set(SuiteReader.noting(base(), notes).withDefaults(bundled), settings))
+            ? List.of(SuiteReader.set(base().withDefaults(bundled), settings))
             : members.stream().map(SweepSpec.Member::reader).toList();
     List<ExperimentReader> valid = valid(bases);
     Experiment experiment = valid.get(0).read();
@@ -251,11 +264,15 @@ public final class SweepReader {
 
   private ExperimentReader base() {
     if (root.get(EXPERIMENT) instanceof ConfigObject inline) {
-      ExperimentReader reader = SuiteReader.inline(source, inline);
+      // The name is part of the sweep's ID, which must not depend on where the file is.
+      ExperimentReader reader =
+          SuiteReader.inline(String.valueOf(Path.of(source).getFileName()), source, inline);
       return reader.replaced(reader.layered(), List.of(Path.of(source)), List.of());
     }
     return new SuiteReader(source, directory, bundled)
-        .experiment(top.text(EXPERIMENT, "a preset, a file or an object { ... }"));
+        .experiment(
+            top.text(EXPERIMENT, "a preset, a file or an object { ... }"),
+            Objects.requireNonNull(root.get(EXPERIMENT)));
   }
 
   /** The block {@code set} of a sweep, a suite or a workload, as {@code KEY=VALUE}. */

@@ -225,7 +225,7 @@ public final class SweepSpec {
 
   /**
    * Whether another sweep has the same runs. The name of the experiment does not count: that of an
-   * inline experiment is the path of the sweep file as it was typed.
+   * inline experiment comes from the sweep file, and may be its path in a stored sweep.
    */
   public boolean sameAs(SweepSpec other) {
     Map<String, Object> these = fields();

@@ -9,6 +9,7 @@ import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.InputName;
 import io.faultline.config.KernelVersion;
 import io.faultline.config.Presets;
 import io.faultline.config.TraceExperiment;
@@ -52,6 +53,7 @@ public final class Inputs implements CurveRequest.Argument {
     public static final ForTraces DEFAULT = new ForTraces(TraceOptions.NONE, null, true);
   }
 
+  private final List<String> asTyped;
   private final String experiment;
   private final List<String> more;
   private final List<String> typedSettings;
@@ -77,11 +79,17 @@ public final class Inputs implements CurveRequest.Argument {
    * @param names at least one
    * @param settings assignments that override the inputs, such as {@code vm.page-cluster=0}
    * @param notes gets what was assumed or skipped, possibly more than once
+   * @throws ConfigError if a name could mean a file or a bundled workload
    */
   public Inputs(
       List<String> names, List<String> settings, ForTraces traces, Consumer<String> notes) {
-    this.experiment = names.get(0);
-    this.more = List.copyOf(names.subList(1, names.size()));
+    this.asTyped = List.copyOf(names);
+    List<String> plain =
+        names.stream()
+            .map(name -> InputName.unique(name, Path.of(""), InputName::isBundledWorkload))
+            .toList();
+    this.experiment = plain.get(0);
+    this.more = plain.subList(1, plain.size());
     this.typedSettings = List.copyOf(settings);
     this.settings =
         settings.stream().filter(each -> SysctlNames.notEmulated(each).isEmpty()).toList();
@@ -103,7 +111,7 @@ public final class Inputs implements CurveRequest.Argument {
     unrelated.forEach(
         name -> notes.accept("skipped: " + Wording.printable(name) + " is not recognized"));
     return new Inputs(
-        arguments().stream().filter(name -> !unrelated.contains(name)).toList(),
+        asTyped.stream().filter(name -> !unrelated.contains(name)).toList(),
         typedSettings,
         traces,
         notes);
@@ -187,18 +195,17 @@ public final class Inputs implements CurveRequest.Argument {
   }
 
   private List<String> notPasted() {
-    arguments().stream().filter(Presets.names()::contains).forEach(this::noteHiddenFile);
+
     return arguments().stream().filter(each -> !pasted().contains(each)).toList();
   }
 
-  /** Says if a bundled name hides a file. */
   @Override
-  public void noteHiddenFile(String bundled) {
-    Presets.noteOnHiddenFile(bundled, Path.of("")).ifPresent(notes);
+  public void refuseHiddenFile(String bundled) {
+    asTyped.forEach(name -> InputName.unique(name, Path.of(""), bundled::equals));
   }
 
   private static boolean isScenario(String named) {
-    return Presets.QUESTIONS.contains(named) && !Files.exists(Path.of(named));
+    return Presets.QUESTIONS.contains(named);
   }
 
   private ExperimentReader stated(String named) {
@@ -469,9 +476,7 @@ public final class Inputs implements CurveRequest.Argument {
       return Optional.empty();
     }
     Optional<String> ofTrace = trace(experiment).map(TraceExperiment::text);
-    return ofTrace.isEmpty()
-            && (Presets.names().contains(experiment)
-                || (Presets.QUESTIONS.contains(experiment) && !Files.exists(Path.of(experiment))))
+    return ofTrace.isEmpty() && (Presets.names().contains(experiment) || isScenario(experiment))
         ? Optional.of(Presets.text(experiment))
         : ofTrace.or(() -> SuiteReader.row(experiment).map(ExperimentReader::stated));
   }

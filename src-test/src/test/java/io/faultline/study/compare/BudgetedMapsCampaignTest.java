@@ -35,7 +35,7 @@ class BudgetedMapsCampaignTest {
     public void refuseMemory() {}
 
     @Override
-    public void noteHiddenFile(String bundled) {}
+    public void refuseHiddenFile(String bundled) {}
   }
 
   @Test

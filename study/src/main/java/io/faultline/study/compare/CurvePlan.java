@@ -5,20 +5,22 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
-import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.InputName;
 import io.faultline.config.KernelKeys;
 import io.faultline.config.Printable;
+import io.faultline.config.TracePaths;
+import io.faultline.config.hocon.BundledFiles;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.study.compare.MapLayout.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -134,33 +137,101 @@ public record CurvePlan(
    * @throws ConfigError if anything is wrong with it
    */
   public static CurvePlan read(String source, String text) {
+    return read(source, ExperimentReader.parseText(source, text, BundledFiles.current()));
+  }
+
+  /** The same for a file, at whose directory its paths start. */
+  static CurvePlan read(Path file) {
+    Config parsed = ExperimentReader.parseFile(file, BundledFiles.current());
+    CurvePlan plan = read(file.toString(), parsed);
+    Function<String, Path> home =
+        key ->
+            parsed.hasPath(SECTION + "." + key)
+                ? InputName.directoryOf(
+                    parsed.getValue(SECTION + "." + key), InputName.directoryOf(file))
+                : InputName.directoryOf(file);
+    String experiment;
     try {
-      Config curve =
-          ConfigFactory.parseString(
-                  text, ConfigParseOptions.defaults().setOriginDescription(source))
-              .resolve(ConfigResolveOptions.noSystem())
-              .getConfig(SECTION);
+      experiment = InputName.workload(plan.experiment, home.apply("experiment"));
+    } catch (ConfigError e) {
+      throw new ConfigError(file + ": " + e.getMessage(), e);
+    }
+    Rows rows = plan.map;
+    return new CurvePlan(
+        plan.title,
+        experiment,
+        located(plan.axis, home.apply("x")),
+        plan.policies.stream()
+            .map(
+                line ->
+                    new Policy(line.name(), TracePaths.located(line.values(), home.apply("lines"))))
+            .toList(),
+        plan.metric,
+        plan.seeds,
+        rows == null
+            ? null
+            : new Rows(
+                located(rows.y(), home.apply("y")),
+                rows.panels().stream().map(each -> located(each, home.apply("panels"))).toList(),
+                rows.marks()));
+  }
+
+  private static Axis located(Axis axis, Path directory) {
+    List<Axis.Point> points =
+        axis.points().stream()
+            .map(
+                at ->
+                    new Axis.Point(at.x(), at.label(), TracePaths.located(at.values(), directory)))
+            .toList();
+    return new Axis(axis.name(), axis.unit(), axis.logarithmic(), points, axis.numeric());
+  }
+
+  /** Without a title, it has an empty one, and the request makes one from what is drawn. */
+  private static CurvePlan read(String source, Config parsed) {
+    try {
+      Config curve = parsed.getConfig(SECTION);
       allow(
           source,
           SECTION,
           curve,
           Set.of("title", "experiment", "x", "y", "panels", "marks", "lines", "metric", "seeds"));
+      require(source, SECTION, curve, "experiment", "x");
       List<Policy> policies = new ArrayList<>();
-      for (Config line : curve.getConfigList("lines")) {
+      for (Config line :
+          curve.hasPath("lines") ? curve.getConfigList("lines") : List.<Config>of()) {
         allow(source, "lines", line, Set.of("name", "set"));
-        policies.add(Policy.of(source, line.getString("name"), line.getStringList("set")));
+        require(source, "lines", line, "name");
+        policies.add(Policy.of(source, line.getString("name"), settings(line)));
       }
       return new CurvePlan(
-          curve.getString("title"),
+          curve.hasPath("title") ? curve.getString("title") : "",
           curve.getString("experiment"),
           axis(source, "x", curve.getConfig("x")),
-          policies,
-          curve.getString("metric"),
-          curve.getInt("seeds"),
+          policies.isEmpty() ? List.of(Policy.UNCHANGED) : policies,
+          curve.hasPath("metric") ? curve.getString("metric") : CurveRequest.USUAL_METRIC,
+          curve.hasPath("seeds") ? curve.getInt("seeds") : CurveRequest.USUAL_SEEDS,
           rows(source, curve));
     } catch (ConfigException e) {
-      throw new ConfigError(
-          source + ": " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
+      String message = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
+      throw new ConfigError(message.startsWith(source) ? message : source + ": " + message, e);
+    }
+  }
+
+  private static List<String> settings(Config owner) {
+    return owner.hasPath("set") ? owner.getStringList("set") : List.of();
+  }
+
+  private static void require(String source, String where, Config section, String... keys) {
+    for (String key : keys) {
+      if (!section.hasPath(key)) {
+        throw new ConfigError(
+            source
+                + ": "
+                + where
+                + " needs the key "
+                + key
+                + "; 'faultline show breakdown' prints an example");
+      }
     }
   }
 
@@ -188,6 +259,10 @@ public record CurvePlan(
 
   private static Axis axis(String source, String where, Config x) {
     allow(source, where, x, Set.of("name", "keys", "values", "points", "logarithmic"));
+    require(source, where, x, "name");
+    if (!x.hasPath("points")) {
+      require(source, where, x, "keys", "values");
+    }
     Axis axis = points(source, x);
     return x.hasPath("logarithmic") ? axis.withLogarithmic(x.getBoolean("logarithmic")) : axis;
   }
@@ -202,12 +277,15 @@ public record CurvePlan(
     for (Config point : x.getConfigList("points")) {
       allow(source, "points", point, Set.of("name", "x", "y", "set"));
       String position = point.hasPath("y") ? "y" : "x";
-      numeric &= point.hasPath(position) || !point.hasPath("name");
+      if (!point.hasPath(position)) {
+        require(source, "points", point, "name");
+      }
+      numeric &= point.hasPath(position);
       points.add(
           new Axis.Point(
               numeric ? point.getDouble(position) : 0,
               point.getString(point.hasPath("name") ? "name" : position),
-              Policy.values(source, point.getStringList("set"))));
+              Policy.values(source, settings(point))));
     }
     return numeric ? new Axis(name, "", false, points) : Axis.inOrder(name, points);
   }
@@ -372,10 +450,6 @@ public record CurvePlan(
       }
     }
     return combinations;
-  }
-
-  CurvePlan withExperiment(String other) {
-    return new CurvePlan(title, other, axis, policies, metric, seeds, map);
   }
 
   /** This with other answers where they were given. */

@@ -3,14 +3,12 @@ package io.faultline.study.compare;
 import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
-import io.faultline.config.Presets;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.sweep.Suites;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -55,8 +53,8 @@ public record CurveRequest(
     /** Throws a {@link ConfigError} if the user has given a trace a memory limit. */
     void refuseMemory();
 
-    /** Tells the user if a file has the name of a bundled curve. */
-    void noteHiddenFile(String bundled);
+    /** Throws a {@link ConfigError} if a bundled name was typed that could also mean a file. */
+    void refuseHiddenFile(String bundled);
   }
 
   /** The recorded program of an experiment that has nothing else; empty if it is another. */
@@ -118,7 +116,11 @@ public record CurveRequest(
       axis = axis.inWords(); // The ends of two keys may be alike.
     }
     String over = axis.words() + (rows == null ? "" : " and " + rows.y().words());
-    String title = written.map(CurvePlan::title).orElse(title(program, what) + " by " + over);
+    String title =
+        written
+            .map(CurvePlan::title)
+            .filter(stated -> !stated.isEmpty())
+            .orElse(title(program, what) + " by " + over);
     return new CurvePlan(
         title,
         experiment,
@@ -158,7 +160,7 @@ public record CurveRequest(
   Optional<CurvePlan> written() {
     String name = inputs.typed();
     if (CurvePlan.names().contains(name)) {
-      inputs.noteHiddenFile(name);
+      inputs.refuseHiddenFile(name);
       return Optional.of(CurvePlan.read("curve " + name, CurvePlan.text(name)));
     }
     Path file = ResultDirectory.path(name);
@@ -169,21 +171,6 @@ public record CurveRequest(
     if (!CurvePlan.isCurve(text)) {
       return Optional.empty();
     }
-    CurvePlan plan = CurvePlan.read(name, text);
-    return Optional.of(plan.withExperiment(locate(plan.experiment(), Path.of(name))));
-  }
-
-  /**
-   * Finds the experiment that a curve file names. The current directory comes before the file's
-   * own, because earlier releases looked only there.
-   */
-  private static String locate(String experiment, Path curve) {
-    try {
-      Path beside = curve.resolveSibling(experiment);
-      boolean found = Presets.names().contains(experiment) || Files.exists(Path.of(experiment));
-      return !found && Files.isRegularFile(beside) ? beside.toString() : experiment;
-    } catch (InvalidPathException e) {
-      return experiment; // The reader says what is wrong with it.
-    }
+    return Optional.of(CurvePlan.read(Path.of(name)));
   }
 }
