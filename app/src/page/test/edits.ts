@@ -10,7 +10,7 @@ const write = (name: string, text: string) => writeFileSync(join(folder, "work",
 const MACHINE = "devices.d.model = nvme\nswap.s { device = d, size = 8MiB }\n";
 const scan = (pages: number) => `processes.p { vmas.v.pages = ${pages}, tasks.t { vma = v, pattern = sequential } }`;
 const trace = (pages: number) =>
-  Array.from({ length: pages }, (_, index) => `0x${(0x100000 + index * 4096).toString(16)}\n`).join("");
+  `address\n${Array.from({ length: pages }, (_, index) => `0x${((256 + index) * 4096).toString(16)}\n`).join("")}`;
 
 async function renewed(): Promise<void> {
   await page.getByText(/has changed, so this page has started again/).waitFor();
