@@ -279,11 +279,11 @@ class TypedInputTest {
   }
 
   @Test
-  void aSweepFindsAFileBesideItAndSaysIfAPresetHidesIt() throws IOException {
+  void aSweepFindsAFileBesideItUnlessAPresetHasItsName() throws IOException {
     Files.writeString(folder.resolve("mine"), TINY);
     Files.writeString(folder.resolve("trap"), TINY);
     assertThat(sweep("experiment = mine").asItIs().devices()).map(DeviceSpec::name).contains("d");
-    assertThat(sweep("experiment = trap").notes()).anyMatch(note -> note.contains("./trap"));
+    assertThatThrownBy(() -> sweep("experiment = trap")).hasMessageContaining("./trap");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
 import io.faultline.actors.readahead.ReadaheadState;
+import io.faultline.app.Typed;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.OwnClasses;
@@ -47,12 +48,10 @@ class StaticStateTest {
     return ExperimentReader.text("it", MACHINE).set("readahead.algorithm=\"" + name + "\"").read();
   }
 
-  private static <T> T with(Path directory, String members, String window, Supplier<T> action)
-      throws IOException {
-    Path source =
-        Files.writeString(
-            directory.resolve("Mine.java"),
-            """
+  private static Path source(Path directory, String members, String window) throws IOException {
+    return Files.writeString(
+        directory.resolve("Mine.java"),
+        """
             import io.faultline.actors.readahead.*;
             import java.util.*;
             public class Mine implements ReadaheadHeuristic {
@@ -60,7 +59,12 @@ class StaticStateTest {
               public int window(ReadaheadState state, long position, int cluster) { return %s; }
             }
             """
-                .formatted(members, window));
+            .formatted(members, window));
+  }
+
+  private static <T> T with(Path directory, String members, String window, Supplier<T> action)
+      throws IOException {
+    Path source = source(directory, members, window);
     return OwnClasses.using(OwnClasses.loaderOf("test", List.of(source.toString())), action);
   }
 
@@ -97,6 +101,31 @@ class StaticStateTest {
             });
 
     assertThat(times).containsOnly(times.get(0));
+  }
+
+  @Test
+  void theSeedsOfASweepHaveEqualRows(@TempDir Path directory) throws IOException {
+    Path source = source(directory, "static int calls;", "++calls < 150 ? 1 : 8");
+    Path sweep =
+        Files.writeString(
+            directory.resolve("s.conf"),
+            "experiment { "
+                + MACHINE
+                + "readahead.algorithm = Mine }\nseeds = 3\nmetrics = [pgmajfault]");
+    Path out = directory.resolve("out");
+
+    Typed swept =
+        Typed.typed("sweep", sweep.toString(), "--out", out.toString(), "-cp", source.toString());
+
+    assertThat(swept.exitCode()).as(swept.err()).isZero();
+    List<String> lines = Files.readAllLines(out.resolve("long.csv"));
+    int value = List.of(lines.get(0).split(",", -1)).indexOf("value");
+    List<String> faults =
+        lines.stream()
+            .filter(line -> line.contains("pgmajfault"))
+            .map(line -> line.split(",", -1)[value])
+            .toList();
+    assertThat(faults).hasSize(3).containsOnly(faults.get(0));
   }
 
   @Test

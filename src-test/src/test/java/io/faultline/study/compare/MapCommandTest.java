@@ -169,8 +169,8 @@ class MapCommandTest {
 
   @Tag("integration")
   @ParameterizedTest
-  @CsvSource({"tiny.conf, tiny", "mixed, mixed"})
-  void aFileFindsTheExperimentBesideItUnlessAPresetHasThatName(String stated, String name)
+  @CsvSource({"tiny.conf, tiny", "'\"bundled:mixed\"', mixed"})
+  void aFileFindsTheExperimentBesideItUnlessItAsksForAPreset(String stated, String name)
       throws IOException {
     tiny();
     Files.writeString(directory.resolve("mixed"), "not an experiment {");
