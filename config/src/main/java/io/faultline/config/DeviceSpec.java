@@ -136,6 +136,13 @@ public record DeviceSpec(
     return Optional.of(text).filter(UserClasses::isName);
   }
 
+  /** {@code SWP_SYNCHRONOUS_IO}: whether the faulting task reads from it by itself. */
+  public boolean isSynchronous(Kernel kernel) {
+    return !model().queued()
+        && (postProcessing().backing().isEmpty()
+            || KernelRule.ZRAM_WITH_BACKING_DEV_IS_SYNCHRONOUS.in(kernel));
+  }
+
   void print(Node node, Kernel kernel) {
     node.put("model", model.word());
     if (model.mayRotate()) {

@@ -339,20 +339,12 @@ public record Experiment(
             ReadaheadSpec.Scope.TASK,
             readahead.placement(),
             readahead.marking());
-    return readahead.canBeMadePrivate()
-        ? Optional.of(
-            with(
-                kernel,
-                machine,
-                groups,
-                devices,
-                processes,
-                own,
-                seed,
-                interleaving,
-                schedule,
-                parameters))
-        : Optional.empty();
+    return readahead.canBeMadePrivate() ? Optional.of(withReadahead(own)) : Optional.empty();
+  }
+
+  Experiment withReadahead(ReadaheadSpec other) {
+    return with(
+        kernel, machine, groups, devices, processes, other, seed, interleaving, schedule, parameters);
   }
 
   /**

@@ -102,6 +102,6 @@ final class ExperimentAssembly {
     PeriodicWork.check(root, experiment);
     ErrorRates.check(root, experiment);
     CaptureExperiment.check(experiment);
-    return experiment.withTaskSeeds(tasks::statesSeed);
+    return ReadaheadReach.settled(root, experiment).withTaskSeeds(tasks::statesSeed);
   }
 }

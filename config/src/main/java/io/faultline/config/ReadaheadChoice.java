@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.faultline.config.ReadaheadSpec.Marking;
 import io.faultline.config.ReadaheadSpec.Placement;
+import io.faultline.config.ReadaheadSpec.Reach;
 import io.faultline.config.ReadaheadSpec.Scope;
 import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ public final class ReadaheadChoice {
   private static final String SCOPE = "scope";
   private static final String PLACEMENT = "placement";
   private static final String MARKING = "marking";
+  private static final String REACH = "reach";
+  private static final String STATED = "stated";
 
   /** The words that stand for an object. */
   private static final LinkedHashMap<String, ConfigObject> WORDS = new LinkedHashMap<>(words());
@@ -89,7 +92,23 @@ public final class ReadaheadChoice {
             ReadaheadSpec.placements(algorithm),
             nothing,
             algorithm),
-        nothing ? Marking.NONE : marking);
+        nothing ? Marking.NONE : marking,
+        chosen(REACH, Reach::word, Reach.values(), STATED)
+            .orElseGet(() -> statedReach(algorithm, scope, placement)));
+  }
+
+  /** The kernel's scope is global on tmpfs, and so is that of its VMA readahead spelled out. */
+  private Reach statedReach(String algorithm, Scope scope, Placement placement) {
+    if (!isStated(SCOPE)) {
+      return Reach.ALGORITHM;
+    }
+    return isStated(ALGORITHM) && isStated(PLACEMENT)
+        ? ReadaheadSpec.usualReach(algorithm, scope, placement)
+        : Reach.ALL;
+  }
+
+  private boolean isStated(String key) {
+    return !section.text(key, KERNEL).equalsIgnoreCase(KERNEL);
   }
 
   private String algorithm() {
@@ -113,10 +132,14 @@ public final class ReadaheadChoice {
 
   /** The value that is stated; empty where it is left to the kernel. */
   private <T> Optional<T> chosen(String key, Function<T, String> word, T[] values) {
+    return chosen(key, word, values, KERNEL);
+  }
+
+  private <T> Optional<T> chosen(String key, Function<T, String> word, T[] values, String open) {
     List<Optional<T>> choices = new ArrayList<>();
     Arrays.stream(values).map(Optional::of).forEach(choices::add);
     choices.add(Optional.empty());
-    return section.choice(key, choice -> choice.map(word).orElse(KERNEL), choices);
+    return section.choice(key, choice -> choice.map(word).orElse(open), choices);
   }
 
   /** What the kernel chose gives way to what the algorithm needs; what somebody stated does not. */
@@ -130,7 +153,7 @@ public final class ReadaheadChoice {
     if (allowed.contains(wanted)) {
       return wanted;
     }
-    if (indifferent || section.text(key, KERNEL).equals(KERNEL)) {
+    if (indifferent || !isStated(key)) {
       return allowed.get(0);
     }
     throw section.error(

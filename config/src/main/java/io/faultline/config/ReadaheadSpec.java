@@ -3,12 +3,13 @@ package io.faultline.config;
 import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * How swap readahead decides: three separate choices, and which pages carry the flag that a hit is
  * counted by.
  *
- * <p>In an {@link Experiment} all four are resolved: nothing is left to the kernel. What an
+ * <p>In an {@link Experiment} all parts are resolved: nothing is left to the kernel. What an
  * algorithm has no use for is normalised, so that equal machines are equal experiments: {@code
  * none} and {@code fixed} keep no state and count as {@link Scope#GLOBAL}.
  *
@@ -17,8 +18,10 @@ import java.util.List;
  * @param scope whose faults and hits it looks at
  * @param placement what the window is a range of
  * @param marking which pages of a window get {@code PG_readahead}
+ * @param reach how much of the choice applies to tmpfs
  */
-public record ReadaheadSpec(String algorithm, Scope scope, Placement placement, Marking marking) {
+public record ReadaheadSpec(
+    String algorithm, Scope scope, Placement placement, Marking marking, Reach reach) {
 
   /** The faulted page alone. */
   public static final String NO_READAHEAD = "none";
@@ -132,6 +135,54 @@ public record ReadaheadSpec(String algorithm, Scope scope, Placement placement, 
     }
   }
 
+  /** How much of a choice applies to tmpfs. {@link Scope#TASK} always does, with its algorithm. */
+  public enum Reach {
+    /** The algorithm and the scope. */
+    ALL,
+    /** The algorithm, with one state for the system. */
+    ALGORITHM,
+    /** What Linux's code would let through: the algorithm, if its windows lie around slots. */
+    KERNEL;
+
+    /** The value as it is written in an experiment. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** A choice that applies to tmpfs in full, unless it is Linux's own VMA readahead. */
+  public ReadaheadSpec(String algorithm, Scope scope, Placement placement, Marking marking) {
+    this(algorithm, scope, placement, marking, usualReach(algorithm, scope, placement));
+  }
+
+  static Reach usualReach(String algorithm, Scope scope, Placement placement) {
+    return countsHits(algorithm) && scope == Scope.VMA && placement == Placement.ADDRESSES
+        ? Reach.ALGORITHM
+        : Reach.ALL;
+  }
+
+  private static boolean countsHits(String algorithm) {
+    return algorithm.equals(HITS) || algorithm.equals(PROPOSED);
+  }
+
+  /** The readahead of tmpfs, whose windows lie around slots because a read needs no mapping. */
+  public ReadaheadSpec ofTmpfs() {
+    if (algorithm.equals(LI_2012)) { // an object has no anon_vma to count its misses
+      return new ReadaheadSpec(FIXED, Scope.GLOBAL, Placement.SLOTS, marking);
+    } else if (reach == Reach.ALL || scope == Scope.TASK) {
+      return new ReadaheadSpec(algorithm, scope, Placement.SLOTS, marking);
+    }
+    boolean leftOut =
+        reach == Reach.KERNEL && placement != Placement.SLOTS && !proposed() && !clairvoyant();
+    return new ReadaheadSpec(leftOut ? HITS : algorithm, Scope.GLOBAL, Placement.SLOTS, marking);
+  }
+
+  /** Whether the algorithm is a kernel's own, in one of Linux's two kinds of readahead. */
+  boolean isOf(Kernel kernel) {
+    return (countsHits(algorithm) || algorithm.equals(KernelRule.READAHEAD_ALGORITHM.in(kernel)))
+        && scope == (placement == Placement.SLOTS ? Scope.GLOBAL : Scope.VMA);
+  }
+
   /** Whether this is the kernel's cluster readahead: one hit counter for all, aligned slots. */
   public boolean cluster() {
     return algorithm.equals(HITS) && scope == Scope.GLOBAL && placement == Placement.SLOTS;
@@ -187,7 +238,7 @@ public record ReadaheadSpec(String algorithm, Scope scope, Placement placement, 
         ReadaheadChoice.read(
             root, kernel.readahead(machine.vmaRaEnabled(), rotating(areas, devices)));
     return stated.algorithm.equals(HITS) && KernelRule.PROPOSED_READAHEAD.in(kernel)
-        ? new ReadaheadSpec(PROPOSED, stated.scope, stated.placement, stated.marking)
+        ? new ReadaheadSpec(PROPOSED, stated.scope, stated.placement, stated.marking, stated.reach)
         : stated;
   }
 
@@ -208,5 +259,8 @@ public record ReadaheadSpec(String algorithm, Scope scope, Placement placement, 
     node.put("scope", scope.word());
     node.put("placement", placement.word());
     node.put("marking", marking.word());
+    if (reach != usualReach(algorithm, scope, placement)) {
+      node.put("reach", reach.word());
+    }
   }
 }

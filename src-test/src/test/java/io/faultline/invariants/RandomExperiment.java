@@ -91,10 +91,21 @@ public final class RandomExperiment {
     text += seed % 5 == 3 ? usedSwap(seed, text) : "";
     text += seed % 3 == 1 ? "\n" + RandomDevice.spreads(seed, text) : "";
     text += seed % 7 == 4 && !text.contains("proposed-readahead = true") ? listedPages(seed) : "";
+    text += reach(seed, text);
     // Other tests change the kernel, and an old one refuses read errors in a swapoff.
     return seed % 10 == 9 && !text.contains("swapoff.")
         ? text + RandomDevice.errors(seed, text)
         : text;
+  }
+
+  /** Only the reach {@code kernel} is valid whichever kernel another test chooses. */
+  private static String reach(long seed, String text) {
+    if (!Pattern.compile("(?m)^readahead( \\{|\\.)").matcher(text).find()) {
+      return "";
+    }
+    boolean mayBeIdle = Pattern.compile("li-2012|model = (zram|ramdisk)").matcher(text).find();
+    String reaches = mayBeIdle ? "kernel" : "stated stated all algorithm kernel";
+    return "\n" + new Dice(17 * seed).set("readahead.reach", reaches) + "\n";
   }
 
   /** The experiment of a seed with the key {@code intersperse}; empty if it cannot have it. */

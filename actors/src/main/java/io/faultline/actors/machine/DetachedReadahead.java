@@ -118,14 +118,18 @@ public final class DetachedReadahead {
 
   /** Pages have been written to a swap device. */
   public void swappedOut(int pages) {
-    ReadaheadScope first = scopes.all.get(0);
-    first.heuristic().swappedOut(first.state(), pages);
+    for (int index : scopes.ofEvictions()) {
+      ReadaheadScope scope = scopes.all.get(index);
+      scope.heuristic().swappedOut(scope.state(), pages);
+    }
   }
 
   /** Reclaim has dropped pages that were read ahead and never used. */
   public void unusedDropped(int pages) {
-    ReadaheadScope first = scopes.all.get(0);
-    first.heuristic().unusedDropped(first.state(), pages);
+    for (int index : scopes.ofEvictions()) {
+      ReadaheadScope scope = scopes.all.get(index);
+      scope.heuristic().unusedDropped(scope.state(), pages);
+    }
   }
 
   private long enter(Fault fault) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntBinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ final class ReadaheadScopes {
    * The first of the scopes that serve only tmpfs objects, which come last; -1 if there is none.
    */
   private int objectScope = -1;
+
+  /** Finds the scope from the task and the object's number; null if all of tmpfs has one. */
+  private @Nullable IntBinaryOperator ofObject;
 
   /** Whether a user's actor chooses the windows. Its class may be out of reach later. */
   final boolean byActor;
@@ -104,7 +108,9 @@ final class ReadaheadScopes {
 
   /** The index of the scope that serves the faults of a task in a VMA or a tmpfs object. */
   int of(int task, int vma) {
-    if (!perTask) {
+    if (ofObject != null && vma >= firstObject) {
+      return ofObject.applyAsInt(task, vma - firstObject);
+    } else if (!perTask) {
       return ofVma.get(vma);
     }
     return vma >= firstObject && objectScope >= 0 ? objectScope + task : task;
@@ -116,11 +122,20 @@ final class ReadaheadScopes {
 
   /** The index of the statistics that the whole machine shares; -1 if there are none. */
   int global() {
-    if (perTask) {
+    if (perTask || ofObject != null) {
       return -1;
     }
     ReadaheadSpec spec = experiment.readahead();
     return spec.scope() == ReadaheadSpec.Scope.GLOBAL && !spec.vma() ? 0 : objectScope;
+  }
+
+  /** The scopes that hear of evictions. A global state has a twin if tmpfs needs its own. */
+  List<Integer> ofEvictions() {
+    boolean twin =
+        objectScope > 0
+            && experiment.readahead().scope() == ReadaheadSpec.Scope.GLOBAL
+            && all.get(objectScope).heuristic().hearsOfEvictions();
+    return twin ? List.of(0, objectScope) : List.of(0);
   }
 
   private void addToScope(int process) {
@@ -136,7 +151,7 @@ final class ReadaheadScopes {
     ofVma.add(scope);
   }
 
-  /** Objects share the statistics of the whole system, whatever else there is. */
+  /** The first state of tmpfs serves every fault that the scope gives no other. */
   private void addObjectsToScope(int vmas) {
     if (firstObject == vmas) {
       return;
@@ -147,11 +162,56 @@ final class ReadaheadScopes {
     if (spec.scope() != ReadaheadSpec.Scope.GLOBAL || !bySlots || all.isEmpty()) {
       scope = all.size();
       objectScope = scope;
-      all.add(newScope(objectHeuristic()));
+      addObjectScope();
     }
+    ofObject =
+        switch (ofObjects().scope()) {
+          case GLOBAL, TASK -> null;
+          case PROCESS -> addForProcesses(bySlots);
+          case VMA -> addForMappings();
+          case ANON_VMA -> addForObjects(vmas - firstObject);
+        };
     while (ofVma.size() < vmas) { // VMAs that decide for themselves ask nobody
       ofVma.add(scope);
     }
+  }
+
+  /** A process has one state for all its memory, unless its private windows lie around addresses. */
+  private IntBinaryOperator addForProcesses(boolean bySlots) {
+    TmpfsUsers users = new TmpfsUsers(experiment);
+    Map<Integer, Integer> scopes = new TreeMap<>(bySlots ? scopeOfProcess : Map.of());
+    for (int space = 0; space < users.spaces(); space++) {
+      if (users.objectsOf(space).length > 0) {
+        scopes.computeIfAbsent(space, first -> addObjectScope());
+      }
+    }
+    return (task, object) -> scopes.getOrDefault(users.spaceOf(task), objectScope);
+  }
+
+  /** Each process has one mapping of each object that it uses. */
+  private IntBinaryOperator addForMappings() {
+    TmpfsUsers users = new TmpfsUsers(experiment);
+    long spaces = users.spaces() + 1L;
+    Map<Long, Integer> scopes = new TreeMap<>();
+    for (int space = 0; space < users.spaces(); space++) {
+      for (int object : users.objectsOf(space)) {
+        scopes.put(object * spaces + space, addObjectScope());
+      }
+    }
+    return (task, object) -> scopes.getOrDefault(object * spaces + users.spaceOf(task), objectScope);
+  }
+
+  /** An object ties together all mappings of its pages, as an anon_vma does for private ones. */
+  private IntBinaryOperator addForObjects(int objects) {
+    for (int object = 1; object < objects; object++) {
+      addObjectScope();
+    }
+    return (task, object) -> objectScope + object;
+  }
+
+  private int addObjectScope() {
+    all.add(newScope(objectHeuristic()));
+    return all.size() - 1;
   }
 
   private ReadaheadHeuristic objectHeuristic() {
@@ -161,21 +221,13 @@ final class ReadaheadScopes {
         : Heuristics.named(algorithm);
   }
 
-  /** The readahead of tmpfs objects, which have no VMA to keep a state or to place a window in. */
+  /** The readahead of tmpfs objects. A user's actor stands in front of every scope. */
   ReadaheadSpec ofObjects() {
-    ReadaheadSpec spec = experiment.readahead();
-    String algorithm = spec.algorithm();
-    if (algorithm.equals(ReadaheadSpec.LI_2012)) {
-      algorithm = ReadaheadSpec.FIXED; // an object has no anon_vma to count its misses
-    } else if (spec.placement() != ReadaheadSpec.Placement.SLOTS
-        && !(perTask || spec.proposed() || spec.clairvoyant() || byActor)) {
-      algorithm = ReadaheadSpec.HITS;
-    }
-    return new ReadaheadSpec(
-        algorithm,
-        perTask ? ReadaheadSpec.Scope.TASK : ReadaheadSpec.Scope.GLOBAL,
-        ReadaheadSpec.Placement.SLOTS,
-        spec.marking());
+    ReadaheadSpec spec = experiment.readahead().ofTmpfs();
+    return byActor
+        ? new ReadaheadSpec(
+            experiment.readahead().algorithm(), spec.scope(), spec.placement(), spec.marking())
+        : spec;
   }
 
   /** The decisions so far that followed {@link #ofObjects} instead of the experiment's choice. */
@@ -205,7 +257,11 @@ final class ReadaheadScopes {
   /** Whether a scope's windows lie around addresses. */
   boolean byAddresses(int scope) {
     return experiment.readahead().placement() == ReadaheadSpec.Placement.ADDRESSES
-        && (objectScope < 0 || scope < objectScope);
+        && !servesOnlyObjects(scope);
+  }
+
+  private boolean servesOnlyObjects(int scope) {
+    return objectScope >= 0 && scope >= objectScope;
   }
 
   private ReadaheadHeuristic heuristic() {
@@ -247,7 +303,7 @@ final class ReadaheadScopes {
           case VMA, ANON_VMA -> true;
         };
     for (int scope = 0; scope < all.size(); scope++) {
-      if (!perVma || scope == objectScope || isHotOrCold()) {
+      if (!perVma || servesOnlyObjects(scope) || isHotOrCold()) {
         restart(all.get(scope));
       }
     }

@@ -291,10 +291,7 @@ final class SwapDevices {
 
   /** {@code SWP_SYNCHRONOUS_IO}. */
   boolean isSynchronous(int index) {
-    DeviceSpec device = devices.get(index).spec();
-    return !device.model().queued()
-        && (device.postProcessing().backing().isEmpty()
-            || KernelRule.ZRAM_WITH_BACKING_DEV_IS_SYNCHRONOUS.in(experiment.kernel()));
+    return devices.get(index).spec().isSynchronous(experiment.kernel());
   }
 
   /** The indexes of the areas on rotational devices. */

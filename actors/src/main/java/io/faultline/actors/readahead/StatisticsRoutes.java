@@ -11,16 +11,23 @@ import java.util.function.IntBinaryOperator;
  *
  * @param actors one for each scope; may be empty if VMAs decide
  * @param scopeOf gives the index of the scope for a task and a VMA
+ * @param ofEvictions the indexes of those that hear of evictions, which belong to no fault
  */
-public record StatisticsRoutes(List<ActorRef<ReadaheadMessage>> actors, IntBinaryOperator scopeOf) {
+public record StatisticsRoutes(
+    List<ActorRef<ReadaheadMessage>> actors, IntBinaryOperator scopeOf, List<Integer> ofEvictions) {
+
+  /** Routes on which the first scope hears of evictions. */
+  public StatisticsRoutes(List<ActorRef<ReadaheadMessage>> actors, IntBinaryOperator scopeOf) {
+    this(actors, scopeOf, List.of(0));
+  }
 
   /** The statistics of the fault's scope. */
   public ActorRef<ReadaheadMessage> of(SwapFault fault) {
     return actors.get(scopeOf.applyAsInt(fault.task(), fault.vma()));
   }
 
-  /** The statistics that hear of evictions, which belong to no fault. */
-  public ActorRef<ReadaheadMessage> first() {
-    return actors.get(0);
+  /** Sends the news of an eviction. */
+  public void tellOfEviction(ReadaheadMessage news) {
+    ofEvictions.forEach(scope -> actors.get(scope).tell(news));
   }
 }

@@ -111,7 +111,7 @@ final class PageIo {
   private void submit(long[] entries, int[] contents, int writer, boolean awaited) {
     vmstat.count(VmstatItem.PSWPOUT, entries.length);
     if (readahead.evictions()) {
-      readahead.statistics().first().tell(new SwappedOut(entries.length));
+      readahead.statistics().tellOfEviction(new SwappedOut(entries.length));
     }
     ByArea.split(
         entries,

@@ -232,7 +232,7 @@ final class Pageout {
     boolean dirty = false;
     for (long entry = first; entry < end; entry++) {
       if (readahead.evictions() && slots.clearReadahead(entry)) {
-        readahead.statistics().first().tell(new UnusedDropped(1));
+        readahead.statistics().tellOfEviction(new UnusedDropped(1));
       }
       slots.evictedAt(entry, evictionAge);
       dirty |= slots.dirty(entry) && slots.count(entry) > 0;

@@ -35,6 +35,8 @@ final class ReadaheadSettings {
     boolean isOffered =
         statedAlgorithm(own).equals(ReadaheadSpec.HITS)
             && own.scope() != ReadaheadSpec.Scope.ANON_VMA;
+    boolean hasTmpfs = !TracedObjects.withStated(experiment).isEmpty();
+    boolean sparesTmpfs = hasTmpfs && own.ofTmpfs().scope() != own.scope();
     return new Setting(
         "counter",
         Group.READAHEAD.caption(
@@ -42,23 +44,28 @@ final class ReadaheadSettings {
             "Which tasks share the hit counter that sizes a window. Cluster readahead has one"
                 + " global counter, and VMA readahead has one per VMA. A choice here overrides"
                 + " the kernel's. Per VMA selects VMA readahead, so it also sets Placement to addresses."
-                + " Faults on tmpfs use the global counter unless each thread has its own, and a miss that"
+                + " A choice also applies to tmpfs, where Linux always uses the global counter. A miss that"
                 + " skips readahead, as on zram, uses none."),
         Control.MENU,
-        isOffered ? own.scope().word() : Setting.OWN,
+        isOffered && !sparesTmpfs ? own.scope().word() : Setting.OWN,
         List.of("global", "process", "vma", "task"),
         scope ->
             switch (scope) {
               case "global" -> "Global";
               case "task" -> "Per thread";
-              case "process" -> besideTmpfs("Per process", experiment);
-              case "vma" -> besideTmpfs("Per VMA", experiment);
-              default -> own.algorithm() + " (" + own.scope().word() + ")";
+              case "process" -> "Per process";
+              case "vma" -> "Per VMA";
+              default ->
+                  "%s (%s%s)"
+                      .formatted(
+                          isOffered && own.scope() == ReadaheadSpec.Scope.VMA ? "Linux" : own.algorithm(),
+                          own.scope().word(),
+                          sparesTmpfs ? ", global for tmpfs" : "");
             },
         scope ->
             switch (scope) {
               case "global" -> List.of("readahead=cluster");
-              case "vma" -> List.of("readahead=vma");
+              case "vma" -> hasTmpfs ? List.of("readahead=vma", "readahead.reach=all") : List.of("readahead=vma");
               default ->
                   scope.equals("task") && own.canBeMadePrivate()
                       ? List.of("readahead.scope=task")
@@ -69,17 +76,6 @@ final class ReadaheadSettings {
   /** The proposed patch has its own switch, and is no choice of algorithm. */
   private static String statedAlgorithm(ReadaheadSpec readahead) {
     return readahead.proposed() ? ReadaheadSpec.HITS : readahead.algorithm();
-  }
-
-  /** Faults on tmpfs use the global counter, although VMAs or processes have their own. */
-  private static String besideTmpfs(String choice, Experiment experiment) {
-    if (TracedObjects.withStated(experiment).isEmpty()) {
-      return choice;
-    }
-    boolean onlyTmpfs =
-        experiment.builds().isEmpty()
-            && experiment.processes().stream().allMatch(process -> process.vmas().isEmpty());
-    return onlyTmpfs ? "Global (tmpfs ignores \"" + choice + "\")" : choice + ", global for tmpfs";
   }
 
   static Setting algorithm(Experiment experiment) {
