@@ -70,12 +70,13 @@ final class CanonicalText {
     experiment.usedSwap().ifPresent(used -> used.print(root.child(UsedSwapSpec.KEY)));
     experiment.zswap().ifPresent(zswap -> zswap.print(root.child("zswap")));
     root.whole("seed", experiment.seed());
-    if (!experiment.order().equals(experiment.schedule().isEmpty() ? Order.SEED : Order.NAMES)) {
+    if (!experiment.order().equals(Order.SEED)) {
       root.put(Order.KEY, experiment.order().toString());
     }
     root.text("interleaving", experiment.interleaving().toString());
     if (!experiment.schedule().isEmpty()) {
-      root.text(Schedule.KEY, experiment.schedule().toString());
+      // The text states all that the former defaults have filled in.
+      root.text(Schedule.KEY, new Schedule(experiment.schedule().holds()).toString());
     }
     Node jitter = root.child("jitter");
     experiment.jitter().print(jitter);

@@ -355,7 +355,7 @@ public final class ExperimentReader {
   private Experiment assembled(@Nullable Survey survey) {
     Schema schema = schema();
     Config keys = layered();
-    if (Schedule.isStated(keys) || keys.hasPath(Observed.KEY)) {
+    if (Schedule.isUnmarked(keys) || keys.hasPath(Observed.KEY)) {
       keys = orderedByDefault(Order.NAMES).layered(); // both rely on the order of the names
     }
     Config completed = schema.completed(FormerDefaults.filledIn(keys, origin.reference()));

@@ -8,14 +8,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Where threads are held in the measured phase. Each continues when no other thread can. */
-public record Schedule(List<Hold> holds) {
+/**
+ * Where threads are held in the measured phase. Each continues when no other thread can.
+ *
+ * @param unmarked whether its text lacks the mark {@code v2:}, as those of the releases up to 0.6
+ *     do. Such a schedule starts the threads by their names, and has the {@link FormerDefaults}.
+ */
+public record Schedule(List<Hold> holds, boolean unmarked) {
 
   /** No thread is held. */
   public static final Schedule NONE = new Schedule(List.of());
 
   static final String KEY = "schedule";
 
+  private static final String MARK = "v2:";
   private static final int MOST_HOLDS = 1000;
   private static final String FORM =
       "none, or holds such as p.a/swapin_readahead/3, counted from 1 and separated by spaces";
@@ -39,16 +45,32 @@ public record Schedule(List<Hold> holds) {
     holds = List.copyOf(holds);
   }
 
-  /** Whether an experiment has a schedule. The first one of an exploration is an empty text. */
+  /** Holds in the run that an experiment makes without them. */
+  public Schedule(List<Hold> holds) {
+    this(holds, false);
+  }
+
+  /** Whether an experiment has a schedule. The first one of an exploration has no holds. */
   static boolean isStated(Config experiment) {
     return experiment.hasPath(KEY)
         && !String.valueOf(experiment.getAnyRef(KEY)).strip().equalsIgnoreCase("none");
   }
 
+  /** Whether an experiment has a schedule that is {@link #unmarked}. */
+  static boolean isUnmarked(Config experiment) {
+    return isStated(experiment)
+        && !String.valueOf(experiment.getAnyRef(KEY)).strip().startsWith(MARK);
+  }
+
   static Schedule read(Section root, Interleaving interleaving) {
-    String text = root.has(KEY) ? root.text(KEY, FORM).strip() : "";
-    if (text.isEmpty() || text.equalsIgnoreCase("none")) {
+    String stated = root.has(KEY) ? root.text(KEY, FORM).strip() : "none";
+    if (stated.equalsIgnoreCase("none")) {
       return NONE;
+    }
+    boolean unmarked = !stated.startsWith(MARK);
+    String text = unmarked ? stated : stated.substring(MARK.length()).strip();
+    if (text.isEmpty()) {
+      return new Schedule(List.of(), unmarked);
     }
     if (interleaving instanceof Interleaving.Parallel) {
       throw root.error(KEY, "needs interleaving = fifo or shuffled, not " + interleaving);
@@ -63,7 +85,7 @@ public record Schedule(List<Hold> holds) {
         holds.add(hold(root, word));
       }
     }
-    return new Schedule(holds.stream().distinct().toList());
+    return new Schedule(holds.stream().distinct().toList(), unmarked);
   }
 
   private static Hold hold(Section root, String word) {
@@ -97,12 +119,12 @@ public record Schedule(List<Hold> holds) {
   public Schedule and(Hold hold) {
     List<Hold> all = new ArrayList<>(holds);
     all.add(hold);
-    return new Schedule(all);
+    return new Schedule(all, unmarked);
   }
 
   /** The value of the key {@code schedule}. */
   @Override
   public String toString() {
-    return holds.stream().map(Hold::toString).collect(Collectors.joining(" "));
+    return holds.stream().map(Hold::toString).collect(Collectors.joining(" ", unmarked ? "" : MARK, ""));
   }
 }

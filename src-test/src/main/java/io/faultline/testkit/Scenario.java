@@ -20,7 +20,6 @@ import io.faultline.actors.zswap.ShrinkerProtection;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
-import io.faultline.config.Order;
 import io.faultline.config.OwnClasses;
 import io.faultline.config.Watchdog;
 import io.faultline.device.DriveActor;
@@ -244,10 +243,11 @@ public final class Scenario {
 
   /**
    * Returns a copy that holds threads as a schedule specifies. For example, {@code
-   * "p.a/swapin_readahead/3"} holds the task {@code p.a} the third time that it reaches {@code
+   * "v2:p.a/swapin_readahead/3"} holds the task {@code p.a} the third time that it reaches {@code
    * swapin_readahead}. Spaces separate several holds. {@link Outcome#schedule} returns such a text.
    *
-   * <p>With a schedule, the default is {@code order = names}, as for {@link #start}.
+   * <p>The mark {@code v2:} says that the run starts as it does without the schedule. A text without
+   * it has the meaning of release 0.6, with {@code order = names} and the defaults of that release.
    */
   public Scenario withSchedule(String schedule) {
     return set("schedule=" + ConfigUtil.quoteString(Objects.requireNonNull(schedule, "schedule")));
@@ -257,11 +257,11 @@ public final class Scenario {
    * Runs the setup phase, and returns the machine at the start of the measured phase. Close it
    * afterwards.
    *
-   * <p>The default here is {@code order = names}: all tasks start at once, in alphabetical order.
-   * To get the start of an ordinary run, call {@code set("order=seed")} first.
+   * <p>The tasks start as in an ordinary run, in an order that the seed decides. To choose it, set
+   * the key {@code order}.
    */
   public SteppedMachine start() {
-    return withClasses(() -> new SteppedMachine(loggingMachine(forHolds()).withEventHash()));
+    return withClasses(() -> new SteppedMachine(loggingMachine(reader.read()).withEventHash()));
   }
 
   /**
@@ -278,7 +278,7 @@ public final class Scenario {
    * failure. A run that passes n points has about n schedules with one hold, and n * n / 2 with
    * two.
    *
-   * <p>The default here is {@code order = names}, as for {@link #start}.
+   * <p>The first run has no further holds, so it is the ordinary run of this scenario.
    *
    * @param holds the maximum number of holds to add to the scenario's own schedule, at least 0
    * @param mostRuns the maximum number of runs, at least 1
@@ -400,7 +400,7 @@ public final class Scenario {
     Objects.requireNonNull(property, "property");
     return withClasses(
         () -> {
-          try (Trials trials = new Trials(withFastDelivery(), forHolds(), property, cores)) {
+          try (Trials trials = new Trials(withFastDelivery(), reader.read(), property, cores)) {
             return search.apply(trials);
           }
         });
@@ -484,11 +484,6 @@ public final class Scenario {
           machine.run();
           return recorded;
         });
-  }
-
-  /** Holds need a start that the test can foresee, and that a schedule will get too. */
-  private Experiment forHolds() {
-    return reader.orderedByDefault(Order.NAMES).read();
   }
 
   private <T> T withClasses(Supplier<T> action) {
