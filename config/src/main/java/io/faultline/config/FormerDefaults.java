@@ -23,7 +23,7 @@ public final class FormerDefaults {
   /** The setting with which stored work says that it has today's defaults. */
   public static final String DECLINED = KEY + "=" + CURRENT;
 
-  private static final Config VALUES = ConfigFactory.parseString("machine.cpu.model = guest");
+  private static final Config VALUES = ConfigFactory.parseString("machine.cpu.model = guest, readahead.reach = kernel");
 
   private FormerDefaults() {}
 
@@ -47,7 +47,7 @@ public final class FormerDefaults {
    */
   static Config filledIn(Config keys, Config reference) {
     boolean former =
-        keys.hasPath(KEY) ? isFormer(keys) : Schedule.isStated(keys) || isFormer(reference);
+        keys.hasPath(KEY) ? isFormer(keys) : Schedule.isUnmarked(keys) || isFormer(reference);
     if (!former) {
       return keys;
     }

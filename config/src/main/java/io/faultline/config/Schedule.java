@@ -24,7 +24,7 @@ public record Schedule(List<Hold> holds, boolean unmarked) {
   private static final String MARK = "v2:";
   private static final int MOST_HOLDS = 1000;
   private static final String FORM =
-      "none, or holds such as p.a/swapin_readahead/3, counted from 1 and separated by spaces";
+      "none, or holds such as v2:p.a/swapin_readahead/3, counted from 1 and separated by spaces";
   private static final Pattern HOLD = Pattern.compile("([^/]+)/([^/]+)(?:/([1-9][0-9]{0,8}))?");
 
   /**

@@ -168,7 +168,7 @@ class OrderTest {
   }
 
   @Test
-  void aScheduleHasTheOrderOfNamesUnlessItStatesAnother() {
+  void anUnmarkedScheduleHasTheOrderOfNamesUnlessItStatesAnother() {
     ExperimentReader held = MIXTURE.set("schedule=\"lookup.t/swapin_readahead/1\"");
 
     assertThat(held.read().order()).isEqualTo(Order.NAMES);

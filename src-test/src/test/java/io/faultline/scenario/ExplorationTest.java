@@ -84,7 +84,7 @@ class ExplorationTest {
   @Tag("integration")
   @Test
   void theSearchFindsTheZswapCorruptionWithoutTheRecheck() {
-    String schedule = "b.t/zswap_writeback_entry/3 a.t/do_swap_page/3";
+    String schedule = "v2:b.t/zswap_writeback_entry/3 a.t/do_swap_page/3";
     Exploration found = WRITEBACK.set(NO_RECHECK).explore(2);
     assertThat(found.failure().orElseThrow().schedule()).isEqualTo(schedule);
     assertThatThrownBy(found::assertNoFailure)

@@ -23,6 +23,7 @@ class InnerPointsTest {
   private static final Scenario ONE_VMA =
       Scenario.text(
           """
+          order = names
           readahead = vma
           devices.d.model = sata-ssd
           swap.s { device = d, size = 1MiB }

@@ -179,7 +179,7 @@ class ShmemPointsTest {
   @Test
   void eachOutcomeOfASearchInBothKindsOfMemoryReplays() {
     Exploration found = MIXED.explore(1).assertNoFailure();
-    assertThat(found.outcomes()).anyMatch(each -> each.schedule().startsWith("p.both/shmem:"));
+    assertThat(found.outcomes()).anyMatch(each -> each.schedule().startsWith("v2:p.both/shmem:"));
     for (Outcome outcome : found.outcomes()) {
       RunAssert run = assertThatRun(MIXED.withSchedule(outcome.schedule()));
       run.majorFaults("p.both").isEqualTo(outcome.majorFaults("p.both"));

@@ -23,6 +23,7 @@ class SteppedMachineTest {
   static final Scenario ONE_PAGE =
       Scenario.text(
           """
+          order = names
           machine.cpus = 2
           devices.d.model = sata-ssd
           swap.s { device = d, size = 1MiB }
@@ -36,6 +37,7 @@ class SteppedMachineTest {
   static final Scenario TWO_READERS =
       Scenario.text(
           """
+          order = names
           readahead = cluster
           devices.d.model = sata-ssd
           swap.s { device = d, size = 4MiB }
@@ -46,7 +48,7 @@ class SteppedMachineTest {
           }
           """);
 
-  static final Scenario WRITEBACK = Scenario.of("../docs/samples/own-heuristic/writeback.conf");
+  static final Scenario WRITEBACK = Scenario.of("../docs/samples/own-heuristic/writeback.conf").set("order=names");
 
   /** Linux reserves nothing for a fault until its page is locked. */
   @ParameterizedTest
@@ -169,7 +171,7 @@ class SteppedMachineTest {
       RunAssert run = paused.finish();
       run.eventHash().isEqualTo(hash);
       run.nanos("p.seq")
-          .isEqualTo(assertThatRun(TWO_READERS.set("order=names")).nanos("p.seq").actual());
+          .isEqualTo(assertThatRun(TWO_READERS).nanos("p.seq").actual());
     }
   }
 

@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.FormerDefaults;
 import io.faultline.testkit.Event;
 import io.faultline.testkit.RunAssert;
 import io.faultline.testkit.Scenario;
@@ -36,7 +37,7 @@ class StoredScheduleTest {
   static String replay(String setting, String how, String holds) {
     Scenario scenario = MIXED.set(setting);
     boolean stepped = how.equals("runUntil");
-    try (SteppedMachine machine = (stepped ? scenario : scenario.withSchedule(holds)).start()) {
+    try (SteppedMachine machine = (stepped ? scenario.set("order=names").set(FormerDefaults.SELECTED) : scenario.withSchedule(holds)).start()) {
       if (stepped) {
         String[] hold = holds.split("/", -1);
         machine.runUntil(hold[0], hold[1], Integer.parseInt(hold[2])).hold(hold[0]).runOthers();

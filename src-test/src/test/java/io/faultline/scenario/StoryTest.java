@@ -36,6 +36,7 @@ public class StoryTest {
   static final Scenario TWO =
       Scenario.text(
               """
+              order = names
               kernel = "7.3", readahead = cluster, machine.initial-readahead = cold
               devices.d.model = nvme
               swap.s { device = d, size = 32MiB }

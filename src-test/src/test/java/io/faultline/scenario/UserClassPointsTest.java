@@ -34,6 +34,7 @@ class UserClassPointsTest {
   private static final Scenario TWO =
       Scenario.text(
           """
+          order = names
           readahead { algorithm = hits, scope = global, placement = slots }
           devices.d.model = sata-ssd
           swap.s { device = d, size = 1MiB }

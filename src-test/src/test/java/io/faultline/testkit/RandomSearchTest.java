@@ -266,7 +266,7 @@ class RandomSearchTest {
                     "p.a/do_swap_page/9"));
 
     assertThat(shrunk.schedule())
-        .hasToString("p.a/read_swap_cache_async/1 p.b/read_swap_cache_async/2");
+        .hasToString("v2:p.a/read_swap_cache_async/1 p.b/read_swap_cache_async/2");
   }
 
   @Test
@@ -307,7 +307,7 @@ class RandomSearchTest {
             run -> assertThat(holds(run)).isEmpty(),
             trials -> shrunk(trials, true, "p.a/atomic_set/3"));
 
-    assertThat(shrunk.schedule()).hasToString("p.a/swapin_readahead/1");
+    assertThat(shrunk.schedule()).hasToString("v2:p.a/swapin_readahead/1");
   }
 
   @Test

@@ -19,7 +19,7 @@ class IdleSettingsTest {
 
   private static final String TMPFS =
       """
-      kernel = "6.12"
+      kernel = "6.12", readahead.reach = kernel
       machine.memory = 16MiB
       devices.d.model = nvme
       swap.s { device = d, size = 8MiB }
@@ -117,7 +117,7 @@ class IdleSettingsTest {
             "report " + swept + " --format markdown")) {
       assertThat(printed(command))
           .as(command)
-          .contains("chose none of the readahead windows", "placement=slots", "had no effect");
+          .contains("chose none of the readahead windows", "reach=kernel", "had no effect");
     }
     for (String command :
         List.of("compare" + common + "--vary readahead.algorithm=kernel,leap", "report " + swept)) {
@@ -129,7 +129,7 @@ class IdleSettingsTest {
             printed(
                 "compare"
                     + common
-                    + "--vary readahead.algorithm=kernel,leap --set readahead.placement=slots"))
+                    + "--vary readahead.algorithm=kernel,leap --set readahead.reach=stated"))
         .doesNotContain("chose", "no effect");
   }
 

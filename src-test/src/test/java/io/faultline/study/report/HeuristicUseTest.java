@@ -43,10 +43,10 @@ class HeuristicUseTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "SHARED | false | TMPFS | readahead.placement = slots",
-        "SHARED, PRIVATE | true | TMPFS | readahead.placement = slots",
-        "PRIVATE, devices.d.model = zram | false | SYNCHRONOUS_DEVICE | devices.d.model = nvme",
-        "PRIVATE, devices.d.model = ramdisk | false | SYNCHRONOUS_DEVICE | devices.d.model = nvme",
+        "SHARED, readahead.reach = kernel | false | TMPFS | readahead.reach = stated",
+        "SHARED, PRIVATE, readahead.reach = kernel | true | TMPFS | readahead.reach = stated",
+        "PRIVATE, devices.d.model = zram, readahead.reach = kernel | false | SYNCHRONOUS_DEVICE | devices.d.model = nvme",
+        "PRIVATE, devices.d.model = ramdisk, readahead.reach = kernel | false | SYNCHRONOUS_DEVICE | devices.d.model = nvme",
         "PRIVATE, zswap.enabled = true, patches.zswap-readahead-bypass = true | false | ZSWAP_BYPASS | patches.zswap-readahead-bypass = false",
         "PRIVATE, machine.page-cluster = 0 | false | PAGE_CLUSTER | machine.page-cluster = 1",
         "PRIVATE, push-out = false | false | NO_MISSES | push-out = true",
@@ -67,6 +67,8 @@ class HeuristicUseTest {
   @CsvSource(
       delimiter = '|',
       value = {
+        "SHARED",
+        "SHARED, PRIVATE",
         "SHARED, readahead.scope = task",
         "SHARED, readahead.algorithm = kernel",
         "PRIVATE, readahead.algorithm = kernel, devices.d.model = zram",
@@ -78,8 +80,8 @@ class HeuristicUseTest {
 
   @Test
   void theMissCounterOfAnAnonVmaCannotServeTmpfs() {
-    assertThat(run("SHARED, readahead.algorithm = li-2012").heuristic())
-        .isEqualTo(new HeuristicUse(false, List.of(Reason.NO_ANON_VMA)));
+    assertThat(run("SHARED, PRIVATE, readahead.algorithm = li-2012").heuristic())
+        .isEqualTo(new HeuristicUse(true, List.of(Reason.NO_ANON_VMA)));
   }
 
   @Test

@@ -51,7 +51,7 @@ class ReadaheadClaimsTest {
           devices.d.model=hard-disk | Cluster readahead: all tasks share one hit counter.
           readahead=cluster processes.a.copies=0 | Cluster readahead: all tasks share one hit counter.
           readahead.scope=task processes.a.copies=0 | Readahead algorithm, scope and placement on tmpfs: hits, task, slots.
-          readahead.algorithm=li-2012 processes.a.copies=0 | Readahead algorithm, scope and placement on tmpfs: fixed, global, slots.
+          readahead.algorithm=li-2012 readahead.reach=kernel processes.a.copies=0 | Readahead algorithm, scope and placement on tmpfs: fixed, global, slots.
           devices.d.model=zram processes.b.copies=0 | No readahead window was chosen, so nothing was read ahead.
           devices.d.model=zram | Faults on tmpfs use cluster readahead: they all share one hit counter. Some misses skipped readahead and used no counter.
           """)
