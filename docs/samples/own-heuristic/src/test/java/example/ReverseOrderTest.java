@@ -12,6 +12,7 @@ class ReverseOrderTest {
   private static final Scenario TWO_READERS =
       Scenario.text(
           """
+          order = [a, b]
           devices.d.model = nvme
           swap.s { device = d, size = 4MiB }
           processes.a { vmas.v.pages = 1, tasks.t { vma = v, pattern = sequential } }

@@ -24,7 +24,7 @@ class WideWindowTest {
   }
 
   private void replay() {
-    property.accept(assertThatRun(scenario.withSchedule("p.rnd/do_swap_page/1")));
+    property.accept(assertThatRun(scenario.withSchedule("v2:p.rnd/read_swap_cache_async/3")));
   }
 
   @Test

@@ -62,13 +62,19 @@ class AnyExperimentTest {
   @Property(tries = 16)
   void everyHeuristicInEveryScopeConserves(
       @ForAll("compressed") SmallExperiment experiment, @ForAll("readaheads") String readahead) {
-    endsAndConserves(experiment.hocon() + readahead);
+    endsAndConserves(with(experiment, readahead));
   }
 
   @Property(tries = 6)
   void everyHeuristicConservesWithObjectsAndBuilds(
       @ForAll("shared") SmallExperiment experiment, @ForAll("readaheads") String readahead) {
-    endsAndConserves(experiment.hocon() + readahead);
+    endsAndConserves(with(experiment, readahead));
+  }
+
+  /** A choice that no miss can use would be refused. */
+  private static String with(SmallExperiment experiment, String readahead) {
+    String text = experiment.hocon() + readahead;
+    return text.matches("(?s).*(zram|ramdisk|li-2012).*") ? text + "\nreadahead.reach = kernel" : text;
   }
 
   @Provide
