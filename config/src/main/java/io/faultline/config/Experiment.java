@@ -344,7 +344,16 @@ public record Experiment(
 
   Experiment withReadahead(ReadaheadSpec other) {
     return with(
-        kernel, machine, groups, devices, processes, other, seed, interleaving, schedule, parameters);
+        kernel,
+        machine,
+        groups,
+        devices,
+        processes,
+        other,
+        seed,
+        interleaving,
+        schedule,
+        parameters);
   }
 
   /**

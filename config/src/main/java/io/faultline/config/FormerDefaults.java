@@ -23,7 +23,8 @@ public final class FormerDefaults {
   /** The setting with which stored work says that it has today's defaults. */
   public static final String DECLINED = KEY + "=" + CURRENT;
 
-  private static final Config VALUES = ConfigFactory.parseString("machine.cpu.model = guest, readahead.reach = kernel");
+  private static final Config VALUES =
+      ConfigFactory.parseString("machine.cpu.model = guest, readahead.reach = kernel");
 
   private FormerDefaults() {}
 

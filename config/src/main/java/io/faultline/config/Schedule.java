@@ -125,6 +125,8 @@ public record Schedule(List<Hold> holds, boolean unmarked) {
   /** The value of the key {@code schedule}. */
   @Override
   public String toString() {
-    return holds.stream().map(Hold::toString).collect(Collectors.joining(" ", unmarked ? "" : MARK, ""));
+    return holds.stream()
+        .map(Hold::toString)
+        .collect(Collectors.joining(" ", unmarked ? "" : MARK, ""));
   }
 }

@@ -42,9 +42,9 @@ public final class Outcome {
   }
 
   /**
-   * A schedule with the fewest holds that leads here, which is only the mark {@code v2:} if none is needed. {@link
-   * Scenario#withSchedule} replays it, and so does {@code faultline run} with the key {@code
-   * schedule}.
+   * A schedule with the fewest holds that leads here, which is only the mark {@code v2:} if none is
+   * needed. {@link Scenario#withSchedule} replays it, and so does {@code faultline run} with the
+   * key {@code schedule}.
    */
   public String schedule() {
     return schedule.toString();

@@ -246,8 +246,9 @@ public final class Scenario {
    * "v2:p.a/swapin_readahead/3"} holds the task {@code p.a} the third time that it reaches {@code
    * swapin_readahead}. Spaces separate several holds. {@link Outcome#schedule} returns such a text.
    *
-   * <p>The mark {@code v2:} says that the run starts as it does without the schedule. A text without
-   * it has the meaning of release 0.6, with {@code order = names} and the defaults of that release.
+   * <p>The mark {@code v2:} says that the run starts as it does without the schedule. A text
+   * without it has the meaning of release 0.6, with {@code order = names} and the defaults of that
+   * release.
    */
   public Scenario withSchedule(String schedule) {
     return set("schedule=" + ConfigUtil.quoteString(Objects.requireNonNull(schedule, "schedule")));

@@ -74,7 +74,9 @@ class AnyExperimentTest {
   /** A choice that no miss can use would be refused. */
   private static String with(SmallExperiment experiment, String readahead) {
     String text = experiment.hocon() + readahead;
-    return text.matches("(?s).*(zram|ramdisk|li-2012).*") ? text + "\nreadahead.reach = kernel" : text;
+    return text.matches("(?s).*(zram|ramdisk|li-2012).*")
+        ? text + "\nreadahead.reach = kernel"
+        : text;
   }
 
   @Provide

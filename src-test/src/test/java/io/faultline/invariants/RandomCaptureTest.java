@@ -81,6 +81,7 @@ class RandomCaptureTest {
                     "readahead.scope=task",
                     "patches.proposed-readahead=true",
                     "machine.page-cluster=5"))
+            .set("readahead.reach=kernel") // On zram, a scope would be refused.
             .read();
     MachineReport report = new Machine(experiment).run(SPARES);
 

@@ -45,6 +45,10 @@ record RandomContention(String setup, List<Task> tasks) {
     if (dice.percent(15)) {
       lines.add(dice.set("readahead.algorithm", "leap dickins-2012-11 khlebnikov-2012 fixed"));
     }
+    if (lines.contains("devices.d.model = zram")) { // where a choice of readahead would be refused
+      boolean chosen = lines.stream().anyMatch(line -> line.startsWith("readahead.algorithm"));
+      lines.add(chosen ? "readahead.reach = kernel" : "");
+    }
     lines.add(dice.maybe(5, "patches.proposed-readahead", "true"));
     int tmpfsChance = dice.number("0 0 50 100");
     int count = dice.between(2, 4);

@@ -62,7 +62,8 @@ public class SelectedOnTmpfsTest {
   @ValueSource(strings = {"leap", "dickins-2012-10", "dickins-2012-11", "khlebnikov-2012"})
   void thePlacementOfPrivateMemoryMakesNoDifference(String algorithm) {
     Scenario scenario =
-        Scenario.text(SHARED + "processes.a.vmas.heap.pages = 1, readahead.algorithm = " + algorithm);
+        Scenario.text(
+            SHARED + "processes.a.vmas.heap.pages = 1, readahead.algorithm = " + algorithm);
     RunAssert bySlots = assertThatRun(scenario.set("readahead.placement=slots"));
 
     assertThatRun(scenario)

@@ -102,7 +102,8 @@ class ExplorationTest {
   @Tag("integration")
   @Test
   void theSearchFindsTheCorruptionAmongThousandsOfEvents() {
-    Scenario large = Scenario.of("src/test/resources/cases/writeback-shared.conf");
+    Scenario large =
+        Scenario.of("src/test/resources/cases/writeback-shared.conf").set("order=names");
     Exploration broken = large.set(NO_RECHECK).explore(1);
     assertThat(broken.failure().flatMap(Outcome::failure).orElseThrow()).contains("other content");
     assertThat(large.explore(1, 2 * broken.runs()).failure()).isEmpty();

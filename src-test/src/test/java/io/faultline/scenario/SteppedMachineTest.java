@@ -48,7 +48,8 @@ class SteppedMachineTest {
           }
           """);
 
-  static final Scenario WRITEBACK = Scenario.of("../docs/samples/own-heuristic/writeback.conf").set("order=names");
+  static final Scenario WRITEBACK =
+      Scenario.of("../docs/samples/own-heuristic/writeback.conf").set("order=names");
 
   /** Linux reserves nothing for a fault until its page is locked. */
   @ParameterizedTest
@@ -170,8 +171,7 @@ class SteppedMachineTest {
       paused.runUntil("p.rnd", "swap_read_folio").runUntil("p.seq", "do_swap_page", 5);
       RunAssert run = paused.finish();
       run.eventHash().isEqualTo(hash);
-      run.nanos("p.seq")
-          .isEqualTo(assertThatRun(TWO_READERS).nanos("p.seq").actual());
+      run.nanos("p.seq").isEqualTo(assertThatRun(TWO_READERS).nanos("p.seq").actual());
     }
   }
 

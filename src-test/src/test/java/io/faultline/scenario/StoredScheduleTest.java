@@ -37,7 +37,11 @@ class StoredScheduleTest {
   static String replay(String setting, String how, String holds) {
     Scenario scenario = MIXED.set(setting);
     boolean stepped = how.equals("runUntil");
-    try (SteppedMachine machine = (stepped ? scenario.set("order=names").set(FormerDefaults.SELECTED) : scenario.withSchedule(holds)).start()) {
+    try (SteppedMachine machine =
+        (stepped
+                ? scenario.set("order=names").set(FormerDefaults.SELECTED)
+                : scenario.withSchedule(holds))
+            .start()) {
       if (stepped) {
         String[] hold = holds.split("/", -1);
         machine.runUntil(hold[0], hold[1], Integer.parseInt(hold[2])).hold(hold[0]).runOthers();

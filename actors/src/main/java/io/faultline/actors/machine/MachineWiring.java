@@ -101,7 +101,8 @@ record MachineWiring(
       cpus.tell(new CpusMessage.Spread(new FillingCpus(experiment).ofTasks(state.tasks.size())));
     }
     List<ActorRef<ReadaheadMessage>> statistics = statistics(context);
-    StatisticsRoutes routes = new StatisticsRoutes(statistics, state.scopes::of, state.scopes.ofEvictions());
+    StatisticsRoutes routes =
+        new StatisticsRoutes(statistics, state.scopes::of, state.scopes.ofEvictions());
     if (!turns.isEmpty() && statistics.size() == 1) {
       cpus.tell(new CpusMessage.CountHitsAt(statistics.get(0)));
     }

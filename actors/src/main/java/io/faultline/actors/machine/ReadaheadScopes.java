@@ -176,7 +176,9 @@ final class ReadaheadScopes {
     }
   }
 
-  /** A process has one state for all its memory, unless its private windows lie around addresses. */
+  /**
+   * A process has one state for all its memory, unless its private windows lie around addresses.
+   */
   private IntBinaryOperator addForProcesses(boolean bySlots) {
     TmpfsUsers users = new TmpfsUsers(experiment);
     Map<Integer, Integer> scopes = new TreeMap<>(bySlots ? scopeOfProcess : Map.of());
@@ -198,7 +200,8 @@ final class ReadaheadScopes {
         scopes.put(object * spaces + space, addObjectScope());
       }
     }
-    return (task, object) -> scopes.getOrDefault(object * spaces + users.spaceOf(task), objectScope);
+    return (task, object) ->
+        scopes.getOrDefault(object * spaces + users.spaceOf(task), objectScope);
   }
 
   /** An object ties together all mappings of its pages, as an anon_vma does for private ones. */

@@ -58,14 +58,19 @@ final class ReadaheadSettings {
               default ->
                   "%s (%s%s)"
                       .formatted(
-                          isOffered && own.scope() == ReadaheadSpec.Scope.VMA ? "Linux" : own.algorithm(),
+                          isOffered && own.scope() == ReadaheadSpec.Scope.VMA
+                              ? "Linux"
+                              : own.algorithm(),
                           own.scope().word(),
                           sparesTmpfs ? ", global for tmpfs" : "");
             },
         scope ->
             switch (scope) {
               case "global" -> List.of("readahead=cluster");
-              case "vma" -> hasTmpfs ? List.of("readahead=vma", "readahead.reach=all") : List.of("readahead=vma");
+              case "vma" ->
+                  hasTmpfs
+                      ? List.of("readahead=vma", "readahead.reach=all")
+                      : List.of("readahead=vma");
               default ->
                   scope.equals("task") && own.canBeMadePrivate()
                       ? List.of("readahead.scope=task")

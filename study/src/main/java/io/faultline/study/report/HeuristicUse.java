@@ -35,8 +35,7 @@ public record HeuristicUse(boolean choseSome, List<Reason> reasons) {
 
   /** What kept misses from the heuristic. A sweep stores these names. */
   public enum Reason {
-    TMPFS(
-        "With readahead.reach=kernel, the kernel's heuristic chooses the windows on tmpfs."),
+    TMPFS("With readahead.reach=kernel, the kernel's heuristic chooses the windows on tmpfs."),
     NO_ANON_VMA("On tmpfs, which has no anon_vma, li-2012 uses a fixed window with any setting."),
     SYNCHRONOUS_DEVICE(
         "Faults skip readahead on zram and RAM disks, so swap to a drive (devices.NAME.model=nvme)."),
