@@ -88,6 +88,7 @@ public final class RandomExperiment {
     text = RandomHints.addedTo(text, seed);
     text = RandomStreams.addedTo(text, seed);
     text = RandomBenchmarks.addedTo(text, seed);
+    text += reach(seed, text); // The next steps read the text.
     text += seed % 5 == 3 ? usedSwap(seed, text) : "";
     text += seed % 3 == 1 ? "\n" + RandomDevice.spreads(seed, text) : "";
     text += seed % 7 == 4 && !text.contains("proposed-readahead = true") ? listedPages(seed) : "";
