@@ -84,15 +84,15 @@ public final class RandomExperiment {
 
   /** The experiment of a seed, as a user would write it. */
   public static String text(long seed) {
-    String text = RandomAdvice.addedTo(new RandomExperiment(seed).draw(), seed, hasFolios(seed));
+    String text = new RandomExperiment(seed).draw();
+    text = RandomAdvice.addedTo(text + reach(seed, text), seed, hasFolios(seed));
     text = RandomHints.addedTo(text, seed);
     text = RandomStreams.addedTo(text, seed);
     text = RandomBenchmarks.addedTo(text, seed);
-    text += reach(seed, text); // The next steps read the text.
     text += seed % 5 == 3 ? usedSwap(seed, text) : "";
     text += seed % 3 == 1 ? "\n" + RandomDevice.spreads(seed, text) : "";
     text += seed % 7 == 4 && !text.contains("proposed-readahead = true") ? listedPages(seed) : "";
-    text += reach(seed, text);
+    text += text.contains("readahead.reach") ? "" : reach(seed, text);
     // Other tests change the kernel, and an old one refuses read errors in a swapoff.
     return seed % 10 == 9 && !text.contains("swapoff.")
         ? text + RandomDevice.errors(seed, text)
