@@ -232,7 +232,6 @@ public final class CompareCommand implements Callable<Integer> {
                 && !Metrics.isOfCause(metric)
                 && !(byWorkload && Metrics.isOfTimeSeries(metric));
     ComparisonResult result;
-    Sizing sizing = null;
     TimeBudget allowed = budget.budget();
     PrintWriter err = commandLine.getErr();
     try (ResultCache cache = caching.open(err)) {
@@ -251,12 +250,11 @@ public final class CompareCommand implements Callable<Integer> {
             new ScaledComparison(
                 plan, new ScaleChoice(scale), allowed, runner, distributions, saved, choice::tell);
         try (Progress progress = Progress.of(err, "runs", 1, scaled::shareDone)) {
-          ScaledComparison.Answer answer = scaled.run();
-          result = answer.result();
-          sizing = answer.sizing();
+          result = scaled.run();
         }
       }
     }
+    Sizing sizing = result.sizing();
     Optional<Proposal> proposal =
         format == TableFormat.TABLE ? proposal(request, result, commandLine) : Optional.empty();
     return byWorkload
@@ -317,6 +315,10 @@ public final class CompareCommand implements Callable<Integer> {
         commandLine,
         format == TableFormat.CSV ? CsvText.withScale(text, LongTable.SCALE, divisor) : text);
     if (format == TableFormat.CSV) {
+      Optional.ofNullable(result.sizing())
+          .map(Sizing::sentences)
+          .orElse(List.of())
+          .forEach(Progress.listener(commandLine.getErr())::tell);
       result.warnings().forEach(Progress.listener(commandLine.getErr())::tell);
       result.idleSettings().forEach(Progress.listener(commandLine.getErr())::tell);
     }

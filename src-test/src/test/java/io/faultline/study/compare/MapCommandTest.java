@@ -117,8 +117,9 @@ class MapCommandTest {
 
     JsonNode answer = json(tiny(), options + " --cores 2");
 
-    assertThat(answer.at("/map/panels/0/cells/0/seeds").asInt()).isEqualTo(5);
-    assertThat(answer.at("/sizing/seeds").asInt()).isGreaterThan(5);
+    assertThat(answer.at("/map/panels/0/cells/0/seeds").asInt()).isEqualTo(20);
+    assertThat(answer.at("/map/panels/0/cells")).anyMatch(cell -> cell.get("seeds").asInt() < 20);
+    assertThat(answer.at("/sizing/seeds").asInt()).isGreaterThanOrEqualTo(20);
     assertThat(answer.at("/sizing/checkScale").isNull()).isTrue();
     assertThat(json(tiny(), options + " --cores 1")).isEqualTo(answer);
   }

@@ -57,7 +57,8 @@ class PatchTableTest {
         List.of(),
         List.of("faultline", workloads[0].name()),
         "1",
-        List.of());
+        List.of(),
+        null);
   }
 
   private static String text(PatchTable table, TableFormat format) {

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares a setting with itself under other seeds, so that every difference is false. */
+/** Compares samples of the runs of one setting, so that the true change is known. */
 @Tag("self-comparison")
 class SelfComparisonCampaignTest {
 
@@ -26,15 +28,7 @@ class SelfComparisonCampaignTest {
   /** The time of this preset varies widely, so most trials take every look. */
   @Test
   void stoppingEarlyKeepsFalseDifferencesBelowTheLevel() throws InterruptedException {
-    List<Double> times =
-        new ArrayList<>(
-            new Runner()
-                    .run(
-                        Plan.seeded(ExperimentReader.of("trap").read(), 1, POOL),
-                        new MetricsReduction<>("slowest"::equals, run -> run.reading(false)))
-                    .stream()
-                    .map(run -> run.value("slowest"))
-                    .toList());
+    List<Double> times = times("trap", POOL);
     Random random = new Random(1);
     int found = 0;
     int looks = 0;
@@ -49,6 +43,54 @@ class SelfComparisonCampaignTest {
     assertThat(looks).isGreaterThan(3 * TRIALS);
     // Two standard errors of a share of 5 % in 400 trials are 2.2 points.
     assertThat((double) found / TRIALS).isLessThanOrEqualTo(Rule.LEVEL + 0.022);
+  }
+
+  /**
+   * The scan of this preset is stuck in some runs. The base has only the fastest quarter, and the
+   * other side has the slowest tenth just often enough to take 20 % longer on average.
+   */
+  @Test
+  void aRareSlowOutcomeIsSeldomCalledAlike() throws InterruptedException {
+    List<Double> times = times("metastable", SEEDS);
+    Collections.sort(times);
+    List<Double> fast = times.subList(0, SEEDS / 4);
+    List<Double> slow = times.subList(SEEDS - SEEDS / 10, SEEDS);
+    double share = 0.2 * mean(fast) / (mean(slow) - mean(fast));
+    Random random = new Random(1);
+    int alike = 0;
+    for (int trial = 0; trial < TRIALS; trial++) {
+      var study =
+          new SequentialTestTest.Times(
+              drawn(random, () -> fast),
+              drawn(random, () -> random.nextDouble() < share ? slow : fast));
+      alike += SequentialTestTest.isAlike(SequentialTest.run(study).get(0)) ? 1 : 0;
+    }
+    System.out.printf("%d of %d are alike with %.2f of slow runs.%n", alike, TRIALS, share);
+
+    assertThat(share).isBetween(0.0, 0.5);
+    assertThat((double) alike / TRIALS).isLessThanOrEqualTo(Rule.LEVEL + 0.022);
+  }
+
+  private static List<Double> times(String preset, int seeds) throws InterruptedException {
+    return new ArrayList<>(
+        new Runner()
+                .run(
+                    Plan.seeded(ExperimentReader.of(preset).read(), 1, seeds),
+                    new MetricsReduction<>("slowest"::equals, run -> run.reading(false)))
+                .stream()
+                .map(run -> run.value("slowest"))
+                .toList());
+  }
+
+  private static double mean(List<Double> times) {
+    return times.stream().mapToDouble(time -> time).average().orElseThrow();
+  }
+
+  private static double[] drawn(Random random, Supplier<List<Double>> pools) {
+    return Stream.generate(pools)
+        .limit(SEEDS)
+        .mapToDouble(pool -> pool.get(random.nextInt(pool.size())))
+        .toArray();
   }
 
   private static double[] part(List<Double> times, int index) {

@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SequentialTestTest {
 
@@ -74,7 +76,52 @@ class SequentialTestTest {
 
     assertThat(effect.counts()).isFalse();
     assertThat(SequentialTest.isOpen(effect)).isFalse();
-    assertThat(study.looks).containsExactly(5);
+    assertThat(study.looks).containsExactly(5, 10, 20);
+  }
+
+  @Test
+  void fewSeedsLeaveItOpenEvenIfTheyAllAgree() throws InterruptedException {
+    assertThat(SequentialTest.run(lognormal(1, 19, 1, 0.005))).allMatch(SequentialTest::isOpen);
+    assertThat(SequentialTest.run(lognormal(1, 19, 1, 0))).allMatch(SequentialTest::isOpen);
+    assertThat(SequentialTest.run(lognormal(1, 20, 1, 0))).noneMatch(SequentialTest::isOpen);
+    assertThat(SequentialTest.unseenShare(5)).isBetween(0.45, 0.46);
+    assertThat(SequentialTest.unseenShare(20)).isBetween(0.13, 0.14);
+  }
+
+  /** Times of 100 with some noise, which a fifth of the seeds double. */
+  private static double[] times(Random random, double noise, boolean doubles) {
+    return DoubleStream.generate(
+            () ->
+                100
+                    * (1 + noise * random.nextGaussian())
+                    * (doubles && random.nextInt(5) == 0 ? 2 : 1))
+        .limit(SequentialTest.MOST_SEEDS)
+        .toArray();
+  }
+
+  static boolean isAlike(Effect effect) {
+    return !effect.counts() && !SequentialTest.isOpen(effect);
+  }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @ValueSource(doubles = {0.01, 0})
+  void aRareOutcomeIsSeldomMissedInAComparisonOrAMap(double noise) throws InterruptedException {
+    Random random = new Random(1);
+    int alike = 0;
+    int alikeCells = 0;
+    int uncovered = 0;
+    for (int trial = 0; trial < 400; trial++) {
+      Times study = new Times(times(random, noise, false), times(random, noise, true));
+      Effect effect = SequentialTest.run(study).get(0);
+      alike += isAlike(effect) ? 1 : 0;
+      uncovered +=
+          effect.interval().filter(it -> it.low() > 0.2 || it.high() < 0.2).isPresent() ? 1 : 0;
+      Row map = new Row(SequentialTest.MOST_SEEDS, study);
+      alikeCells += isAlike(SequentialTest.run(map, map, SequentialTest.MOST_SEEDS).get(0)) ? 1 : 0;
+    }
+
+    assertThat(List.of(alike, alikeCells, uncovered)).allMatch(count -> count <= 20);
   }
 
   @Test
@@ -155,7 +202,7 @@ class SequentialTestTest {
     }
   }
 
-  /** A loss, an open cell beside it, a settled cell and another open one. */
+  /** A loss, an open cell beside it, a cell whose sides are alike and another open one. */
   private static Row spent(int budget, int most) throws InterruptedException {
     Times open =
         new Times(
@@ -170,12 +217,13 @@ class SequentialTestTest {
   void aMapGivesFurtherSeedsToOpenCellsAndFirstToThoseAtTheBoundary() throws InterruptedException {
     assertThat(spent(25, 160).seeds).containsExactly(5, 10, 5, 5);
     assertThat(spent(55, 160).seeds).containsExactly(5, 40, 5, 5);
-    assertThat(spent(60, 160).seeds).containsExactly(5, 40, 5, 10);
-    assertThat(spent(1000, 16).seeds).containsExactly(5, 16, 5, 16);
+    assertThat(spent(65, 160).seeds).containsExactly(5, 40, 10, 10);
+    assertThat(spent(1000, 16).seeds).containsExactly(5, 16, 16, 16);
+    assertThat(spent(1000, 80).seeds).containsExactly(5, 80, 20, 80);
   }
 
   @Test
   void eachLookAtACellHalvesItsOwnShareOfTheLevel() throws InterruptedException {
-    assertThat(spent(60, 160).shares).containsExactly(0.5, 0.0625, 0.5, 0.25);
+    assertThat(spent(65, 160).shares).containsExactly(0.5, 0.0625, 0.25, 0.25);
   }
 }

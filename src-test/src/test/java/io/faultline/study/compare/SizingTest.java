@@ -50,15 +50,40 @@ class SizingTest {
     assertThat(Sizing.Check.holdsInDirection(rise, atSecondSize)).isEqualTo(holds);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    " 4.198, 0.01,   5.691, false",
+    " 3.33,  0.01,   5.67,  false",
+    "-0.50,  0.001, -0.60,  false",
+    " 0.825, 0.001,  0.846, true",
+    " 4.198, 0.5,    5.691, true",
+    "-0.999, 0.0001, -1,    true",
+    " 0.04,  0.001, -0.04,  true"
+  })
+  void theAmountDependsOnTheSizeUnlessTheSeedsAndTheModelErrorExplainTheGap(
+      double change, double spread, double atSecondSize, boolean same) {
+    assertThat(check(change, spread, atSecondSize).sameAmount()).isEqualTo(same);
+  }
+
+  @Test
+  void theVerdictItselfSaysThatKillsWereNotChecked() {
+    Sizing sizing =
+        new Sizing("2m", 64, 5, 16, 1, List.of(), List.of(), List.of(Sizing.KILLS_UNCHECKED));
+
+    assertThat(sizing.around(List.of("It takes 1.5 s.", "More.")))
+        .startsWith("It takes 1.5 s, but kills were not checked.", "More.");
+    assertThat(sizing.around(List.of())).startsWith(Sizing.KILLS_UNCHECKED);
+  }
+
   @Test
   void theSentencesLeadWithTheDoubtAndNameTheCheckThatFails() {
     List<Sizing.Check> checks = List.of(check(0.3, 0.001, 0.9), check(0.3, 0.001, 0.01));
-    Sizing sizing = new Sizing("2m", 64, 5, 16, 1, checks, List.of("It depends."));
+    Sizing sizing = new Sizing("2m", 64, 5, 16, 1, checks, List.of("It depends."), List.of());
 
     assertThat(sizing.decided()).isFalse();
     assertThat(sizing.sentences())
         .containsExactly(
-            "The answer is undecided. It depends.",
+            "The answer is undecided: it depends.",
             "The budget of 2m was used for 5 seeds at 1/64 of the size, with values for the full size.",
             "With 1 seed at 1/16 of the size, the change is +1.0 % instead of +30.0 %, which is the worst of 2.");
   }

@@ -58,8 +58,10 @@ class UnusualBudgetsTest {
 
   @Test
   void severalDoubtsShareOneOpening() {
-    assertThat(new Sizing("2m", 1, 5, null, 0, List.of(), List.of("One.", "Two.")).sentences())
-        .startsWith("The answer is undecided. One.", "Two.");
+    assertThat(
+            new Sizing("2m", 1, 5, null, 0, List.of(), List.of("One.", "Two."), List.of())
+                .sentences())
+        .startsWith("The answer is undecided: one.", "Two.");
   }
 
   @Test

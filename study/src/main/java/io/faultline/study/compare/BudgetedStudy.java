@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -29,7 +28,7 @@ final class BudgetedStudy {
   /** The rest of the budget is for starting up, and for the repeats of {@link NoiseWarnings}. */
   private static final double USABLE = 0.9;
 
-  /** A size is chosen so that this many rounds fit, besides one round at the second size. */
+  /** A size is chosen so that this many rounds fit, unless the sides may be alike. */
   private static final int PLANNED_ROUNDS = 8;
 
   private static final int FEWEST_ROUNDS = 3;
@@ -46,7 +45,7 @@ final class BudgetedStudy {
   /** Changes only between batches. */
   private final AtomicLong stepsOfRun = new AtomicLong();
 
-  /** A size of which one round has been made, and the share of the budget that it took. */
+  /** A size of which the first rounds have been made, and the share of the budget they took. */
   private record Pilot(ScaledSides runs, List<Side> sides, double cost) {}
 
   BudgetedStudy(ScaledStudy.Question question, Runner runner, TimeBudget allowed, Sampling most) {
@@ -72,17 +71,27 @@ final class BudgetedStudy {
     Pilot pilot = firstRound(smallest);
     List<Pair> pairs = study.question.pairs(pilot.sides());
     stepsOfRun.set((long) (LONGEST_RUN * allowed.steps()));
-    Search search = new Search(mayGrow ? grown(pilot) : pilot, pairs);
-    Optional<MapLayout> layout = study.question.layout();
-    List<Effect> effects =
-        layout.isPresent()
-            ? SequentialTest.run(search, new Cells(search, layout.get()), most.seeds())
-            : SequentialTest.run(search);
-    if (search.sides.stream().anyMatch(BudgetedStudy::wasStopped)) {
-      throw noAnswer(search.divisor, true, LONGEST_RUN);
+    Search search = new Search(mayGrow ? grown(pilot, pairs) : pilot, pairs);
+    search.settle();
+    Optional<Pilot> check = check(search);
+    Answer answer = answer(search, check);
+    boolean doubtsSize = !answer.sizing().doubts().equals(doubts(search));
+    if (mayGrow && doubtsSize && check.filter(this::canAnswer).isPresent()) {
+      // No doubt about the size remains at the full one, so it gets the rest of the budget.
+      Search full = new Search(check.get(), pairs);
+      full.settle();
+      if (full.effects.stream().noneMatch(SequentialTest::isWide)) {
+        return answer(full, Optional.empty());
+      }
     }
-    // A map shows which of its cells are open or have no value, and the others still hold.
-    return checked(search, layout.isPresent() ? new ArrayList<>() : doubts(effects, search));
+    return answer;
+  }
+
+  /** Whether a check has every side at full size, with enough seeds for a test. */
+  private boolean canAnswer(Pilot check) {
+    return check.runs().divisor == 1
+        && study.checkedShare() == 1
+        && ScaledStudy.seeds(check.sides()) > 1;
   }
 
   /** Makes the first round, and ends the study unless the fewest rounds fit. */
@@ -113,18 +122,25 @@ final class BudgetedStudy {
     return new Pilot(runs, sides, budget.shareSpent() - before);
   }
 
-  /** The largest size that fits, if the cost of a round grows in proportion. */
-  private Pilot grown(Pilot small) throws InterruptedException {
+  /**
+   * The largest size that fits, if the cost of a round grows in proportion. Only the full size
+   * shows every kill, so one round of that goes before a larger size for the others.
+   */
+  private Pilot grown(Pilot small, List<Pair> pairs) throws InterruptedException {
     int divisor = small.runs().divisor;
     double fullCost = small.cost() * divisor;
+    boolean mayBeAlike =
+        ScaledStudy.effects(pairs, small.sides()).stream()
+            .anyMatch(effect -> Math.abs(effect.change()) <= 2 * SequentialTest.margin(effect));
+    int planned = Math.min(most.seeds(), mayBeAlike ? SequentialTest.ALIKE_SEEDS : PLANNED_ROUNDS);
+    int atFullSize = mayBeAlike ? planned : Math.min(planned, SequentialTest.FIRST_SEEDS);
+    boolean checksFullSize =
+        planned * small.cost() + fullCost * study.checkedShare() <= left() && runsFit(small, 1);
     int chosen = divisor;
     for (int next = divisor; next > 1; ) {
       next = (next + 1) / 2;
-      double rounds =
-          next == 1
-              ? Math.min(most.seeds(), SequentialTest.FIRST_SEEDS)
-              : Math.min(most.seeds(), PLANNED_ROUNDS)
-                  + Scales.of(next).weight() * study.checkedShare();
+      int checkWeight = checksFullSize ? next : Scales.of(next).weight();
+      double rounds = next == 1 ? atFullSize : planned + checkWeight * study.checkedShare();
       chosen = rounds * fullCost / next <= left() ? next : chosen;
     }
     if (chosen == divisor) {
@@ -137,6 +153,15 @@ final class BudgetedStudy {
     return fits ? large : small;
   }
 
+  /** Whether the longest run of a first round would stay within its limit at another size. */
+  private boolean runsFit(Pilot pilot, int divisor) {
+    return IntStream.range(0, pilot.sides().size())
+        .filter(study.question::checks)
+        .boxed()
+        .flatMap(side -> pilot.runs().runs(side, seeds(1)).stream())
+        .allMatch(run -> budget.shareOf(run) * pilot.runs().divisor / divisor <= LONGEST_RUN);
+  }
+
   /** The rounds at the chosen size. */
   private final class Search implements SequentialTest.Study {
 
@@ -145,7 +170,8 @@ final class BudgetedStudy {
     private final int divisor;
     private final double spentBefore;
     private List<Side> sides;
-    private int rounds = 1;
+    private List<Effect> effects = List.of();
+    private int rounds;
     private double spentOnRounds;
 
     Search(Pilot pilot, List<Pair> pairs) {
@@ -154,7 +180,20 @@ final class BudgetedStudy {
       this.divisor = pilot.runs().divisor;
       this.spentBefore = budget.shareSpent() - pilot.cost();
       this.sides = pilot.sides();
+      this.rounds = ScaledStudy.seeds(sides);
       this.spentOnRounds = budget.shareSpent() - spentBefore;
+    }
+
+    /** Adds seeds until the verdicts are settled, or no more fit. */
+    void settle() throws InterruptedException {
+      Optional<MapLayout> layout = study.question.layout();
+      effects =
+          layout.isPresent()
+              ? SequentialTest.run(this, new Cells(this, layout.get()), most.seeds())
+              : SequentialTest.run(this);
+      if (sides.stream().anyMatch(BudgetedStudy::wasStopped)) {
+        throw noAnswer(divisor, true, LONGEST_RUN);
+      }
     }
 
     /** The mean cost of a round. */
@@ -173,7 +212,7 @@ final class BudgetedStudy {
       // The first look matters more than the size of the check, which can be a smaller one.
       double least = seeds > 0 ? 0 : Math.min(SequentialTest.FIRST_SEEDS - 1, left() / cost());
       int all = rounds + (int) Math.max(more, Math.max(0, least));
-      return Math.min(most.seeds(), Math.max(all, fewestRounds()));
+      return Math.min(most.seeds(), rounds > 1 ? all : Math.max(all, fewestRounds()));
     }
 
     @Override
@@ -258,32 +297,64 @@ final class BudgetedStudy {
     }
   }
 
-  /** Spends what is left on a second size, which is a smaller one only if no larger one fits. */
-  private Answer checked(Search search, List<String> doubts) throws InterruptedException {
+  /**
+   * Spends what is left on the largest size that fits, or on a smaller one if no larger one does.
+   * Empty at the full size, and if none fits.
+   */
+  private Optional<Pilot> check(Search search) throws InterruptedException {
     int divisor = search.divisor;
-    OptionalInt second =
-        IntStream.of(Scales.of(divisor).confirmation(), (divisor + 1) / 2, 4 * divisor)
-            .filter(each -> divisor > 1 && search.checkCost(each) < 1 - budget.shareSpent())
-            .filter(this::leavesEnough)
-            .findFirst();
-    List<Side> checked = List.of();
-    if (second.isPresent()) {
-      int rounds = (int) Math.min(MOST_CHECK_ROUNDS, left() / search.checkCost(second.getAsInt()));
-      checked =
-          measured(study.at(second.getAsInt()), study.question::checks, Math.max(1, rounds), 1);
+    if (divisor == 1) {
+      return Optional.empty();
     }
-    if (divisor > 1
-        && (checked.isEmpty() || checked.stream().anyMatch(BudgetedStudy::wasStopped))) {
-      checked = List.of();
+    int[] sizes =
+        IntStream.concat(
+                IntStream.iterate(divisor, each -> each > 1, each -> (each + 1) / 2)
+                    .map(each -> (each + 1) / 2)
+                    .sorted(),
+                IntStream.of(4 * divisor))
+            .filter(this::leavesEnough)
+            .toArray();
+    for (int second : sizes) {
+      double cost = search.checkCost(second);
+      // The search has kept room for the usual second size, which may also use the reserve.
+      boolean fits =
+          second < Scales.of(divisor).confirmation()
+              ? cost <= left() && runsFit(search.pilot, second)
+              : cost < 1 - budget.shareSpent();
+      if (fits) {
+        double before = budget.shareSpent();
+        ScaledSides runs = study.at(second);
+        List<Side> sides = measured(runs, study.question::checks, 1, 1);
+        if (sides.stream().noneMatch(BudgetedStudy::wasStopped)) {
+          double more = Math.max(0, left() / (budget.shareSpent() - before));
+          int rounds = (int) Math.min(Math.min(MOST_CHECK_ROUNDS, most.seeds()), 1 + more);
+          List<Side> all = measured(runs, study.question::checks, rounds, 1);
+          return Optional.of(
+              new Pilot(
+                  runs,
+                  all.stream().anyMatch(BudgetedStudy::wasStopped) ? sides : all,
+                  budget.shareSpent() - before));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Answer answer(Search search, Optional<Pilot> check) {
+    List<String> doubts = doubts(search);
+    if (search.divisor > 1 && check.isEmpty()) {
       doubts.add("A check at a second size did not fit. Use a larger --budget.");
     }
     return study.answer(
         allowed.typed(),
-        new Scales(divisor, second.orElse(divisor)),
+        new Scales(search.divisor, check.map(it -> it.runs().divisor).orElse(search.divisor)),
         search.pairs,
         search.sides,
-        checked,
-        doubts);
+        check.map(Pilot::sides).orElse(List.of()),
+        doubts,
+        study.question.layout().isPresent()
+            ? unseen(search, "cells").stream().toList()
+            : List.of());
   }
 
   private boolean leavesEnough(int divisor) {
@@ -291,9 +362,37 @@ final class BudgetedStudy {
         .allMatch(side -> divisor <= ScaleChoice.mostDivisor(side.experiment()));
   }
 
-  private List<String> doubts(List<Effect> effects, Search search) {
+  /** How frequent an outcome could be that the verdicts which look alike have not seen. */
+  private Optional<String> unseen(Search search, String verdicts) {
+    List<Effect> alike = search.effects.stream().filter(SequentialTest::onlyLooksAlike).toList();
+    return alike.stream()
+        .map(Effect::seeds)
+        .min(Integer::compare)
+        .map(
+            seeds ->
+                "The sides look alike%s, but %s seeds can miss an outcome of up to %s %% of runs. Use %s."
+                    .formatted(
+                        search.effects.size() == 1
+                            ? ""
+                            : " in %s of %s %s"
+                                .formatted(alike.size(), search.effects.size(), verdicts),
+                        seeds,
+                        Math.round(100 * SequentialTest.unseenShare(seeds)),
+                        remedy(seeds)));
+  }
+
+  private String remedy(int seeds) {
+    return seeds == most.seeds() ? "more --seeds" : "a larger --budget";
+  }
+
+  /** What the seeds leave open. A map has that in its cells, and the others still hold. */
+  private List<String> doubts(Search search) {
     List<String> doubts = new ArrayList<>();
-    long open = effects.stream().filter(SequentialTest::isOpen).count();
+    if (study.question.layout().isPresent()) {
+      return doubts;
+    }
+    List<Effect> effects = search.effects;
+    long open = effects.stream().filter(SequentialTest::isWide).count();
     if (open > 0) {
       doubts.add(
           "%s seeds do not settle %s. Use %s."
@@ -302,10 +401,14 @@ final class BudgetedStudy {
                   effects.size() == 1
                       ? "the verdict"
                       : open + " of " + effects.size() + " verdicts",
-                  search.rounds == most.seeds() ? "more --seeds" : "a larger --budget"));
+                  remedy(search.rounds)));
     }
+    unseen(search, "verdicts").ifPresent(doubts::add);
     if (effects.stream().anyMatch(effect -> Double.isNaN(effect.change()))) {
-      doubts.add("Some runs have no value, and the others would not be a fair sample.");
+      boolean killed = search.sides.stream().anyMatch(side -> side.kills() > 0);
+      doubts.add(
+          (killed ? "Some runs had a kill" : "Some runs have no value")
+              + ", and the others would not be a fair sample.");
     }
     return doubts;
   }

@@ -4,6 +4,7 @@ import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of a comparison, whether they were just made or read from a sweep. {@link Compared} and
@@ -13,9 +14,14 @@ import java.util.stream.Stream;
  * @param baseline the index of the side that the others are compared with
  * @param metrics the names or patterns that were asked for; empty for the defaults of each view
  * @param warnings see {@link NoiseWarnings}
+ * @param sizing null unless it was scaled or had a budget
  */
 public record ComparisonResult(
-    List<WorkloadRuns> workloads, int baseline, List<String> metrics, List<String> warnings) {
+    List<WorkloadRuns> workloads,
+    int baseline,
+    List<String> metrics,
+    List<String> warnings,
+    @Nullable Sizing sizing) {
 
   /** The counters follow the time where a table has rows to spare. */
   static final List<String> COUNTERS = List.of(PatchTable.TIME, "pgmajfault", "pswpin", "pswpout");
@@ -23,6 +29,12 @@ public record ComparisonResult(
   /** These come before the usual metrics. Only the replay of a capture has them. */
   static final List<String> OF_CAPTURE =
       List.of("capture.waitNanos", "capture.sequentialNanos", "capture.threadNanos");
+
+  /** A result at the full size, with a fixed number of seeds. */
+  public ComparisonResult(
+      List<WorkloadRuns> workloads, int baseline, List<String> metrics, List<String> warnings) {
+    this(workloads, baseline, metrics, warnings, null);
+  }
 
   /** A result that was not checked with noise. */
   public ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<String> metrics) {
@@ -42,7 +54,8 @@ public record ComparisonResult(
                     List.of(workload),
                     baseline,
                     metrics,
-                    workloads.size() == 1 ? warnings : List.of())
+                    workloads.size() == 1 ? warnings : List.of(),
+                    workloads.size() == 1 ? sizing : null)
                 .headline(),
             gradeLines(workload));
   }
@@ -66,7 +79,7 @@ public record ComparisonResult(
   List<String> headline(List<String> answer) {
     List<String> lines = new ArrayList<>();
     workloads.forEach(workload -> lines.addAll(workload.evidence().warnings()));
-    lines.addAll(answer);
+    lines.addAll(sizing == null ? answer : sizing.around(answer));
     lines.addAll(warnings);
     lines.addAll(idleSettings());
     return lines;
@@ -103,7 +116,13 @@ public record ComparisonResult(
     List<String> beside =
         metrics.isEmpty() && !counters ? COUNTERS.subList(1, COUNTERS.size()) : List.of();
     return PatchTable.of(
-        baseFirst(), metrics.isEmpty() ? usual : metrics, beside, command, emulatedBy, warnings);
+        baseFirst(),
+        metrics.isEmpty() ? usual : metrics,
+        beside,
+        command,
+        emulatedBy,
+        warnings,
+        sizing);
   }
 
   List<WorkloadRuns> baseFirst() {

@@ -42,9 +42,9 @@ public final class CurveResult {
     /** The table and the charts, by file name. */
     Map<String, String> files();
 
-    /** How the budget was used. */
-    default List<String> sentences(Sizing sizing) {
-      return sizing.sentences();
+    /** The seeds that the budget bought, in words. */
+    default String seeds(Sizing sizing) {
+      return String.valueOf(sizing.seeds());
     }
   }
 
@@ -96,17 +96,17 @@ public final class CurveResult {
   }
 
   public String text(Terminal terminal) {
-    String sizes = sizing == null ? "" : new Block.Sentences(view.sentences(sizing)).in(terminal);
-    boolean doubted = sizing != null && !sizing.decided();
+    List<String> open = sizing == null ? List.of() : sizing.open();
+    List<String> spent = sizing == null ? List.of() : sizing.spent(view.seeds(sizing));
     return new Block.Sentences(view.evidence().warnings()).in(terminal)
-        + (doubted ? sizes : "")
+        + new Block.Sentences(open).in(terminal)
         + view.text(terminal)
         + runs.workloads().get(0).absences(List.of(metric)).stream()
             .map(note -> note + "\n")
             .collect(Collectors.joining())
         + new Block.Sentences(view.notes()).in(terminal)
         + (error == null ? "" : "\n" + error.text())
-        + (doubted ? "" : sizes)
+        + new Block.Sentences(spent).in(terminal)
         + "\n"
         + new Block.Sentences(view.grades()).in(terminal)
         + view.evidence().block().in(terminal);

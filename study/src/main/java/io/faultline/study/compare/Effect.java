@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
  * @param level the change is significant if {@code p} is below it
  * @param p NaN unless the difference was tested
  * @param adjustedP the p-value after the correction for other comparisons; see {@link #corrected}
+ * @param seeds of the smaller sample
+ * @param sequential whether the results so far decided how many seeds there are
  */
 public record Effect(
     double change,
@@ -25,10 +27,12 @@ public record Effect(
     double p,
     double adjustedP,
     Basis basis,
-    Rule rule) {
+    Rule rule,
+    int seeds,
+    boolean sequential) {
 
   /** For two sides that cannot be compared. */
-  static final Effect NONE = untested(Double.NaN, Rule.COMPARE);
+  static final Effect NONE = untested(Double.NaN, Rule.COMPARE, 0);
 
   /** A smaller standard error is a rounding error. */
   private static final double NO_ERROR = 1e-12;
@@ -57,12 +61,14 @@ public record Effect(
     boolean logarithms = rule.averaging() == Rule.Averaging.LOGARITHMS;
     double[] before = base.comparedWith(other, paired);
     double[] after = other.comparedWith(base, paired);
-    if (before.length < 2 || after.length < 2) {
+    int seeds = Math.min(before.length, after.length);
+    if (seeds < 2) {
       return untested(
           logarithms
               ? Math.expm1(other.average() - base.average())
               : relativeChange(base.average(), other.average()),
-          rule);
+          rule,
+          seeds);
     }
     if (logarithms) {
       Estimate logs = paired ? Statistics.paired(before, after) : Statistics.welch(before, after);
@@ -70,14 +76,15 @@ public record Effect(
           Math.expm1(logs.mean()),
           level -> Optional.of(exponential(logs.interval(level))),
           logs.error() > NO_ERROR ? logs.p() : Double.NaN,
-          rule);
+          rule,
+          seeds);
     }
     Significance test = new Significance(base.unit(), before, after, paired);
-    return of(test.change(), test::interval, test.p(), rule);
+    return of(test.change(), test::interval, test.p(), rule, seeds);
   }
 
   private static Effect of(
-      double change, DoubleFunction<Optional<Interval>> intervals, double p, Rule rule) {
+      double change, DoubleFunction<Optional<Interval>> intervals, double p, Rule rule, int seeds) {
     return new Effect(
         change,
         intervals,
@@ -85,10 +92,12 @@ public record Effect(
         p,
         p,
         Double.isNaN(p) ? Basis.DETERMINISTIC : Basis.TESTED,
-        rule);
+        rule,
+        seeds,
+        false);
   }
 
-  private static Effect untested(double change, Rule rule) {
+  private static Effect untested(double change, Rule rule, int seeds) {
     return new Effect(
         change,
         level -> Optional.empty(),
@@ -96,7 +105,9 @@ public record Effect(
         Double.NaN,
         Double.NaN,
         Basis.TOO_FEW_SEEDS,
-        rule);
+        rule,
+        seeds,
+        false);
   }
 
   /**
@@ -140,7 +151,7 @@ public record Effect(
   private Effect towards(int sign) {
     return Double.isNaN(p) || sign * change > 0
         ? this
-        : new Effect(change, intervals, level, 1, 1, basis, rule);
+        : new Effect(change, intervals, level, 1, 1, basis, rule, seeds, sequential);
   }
 
   /**
@@ -150,7 +161,15 @@ public record Effect(
   public Effect withShareOfLevel(double share) {
     double raised = Math.min(1, p / share);
     return new Effect(
-        change, whole -> intervals.apply(whole * share), level, raised, raised, basis, rule);
+        change,
+        whole -> intervals.apply(whole * share),
+        level,
+        raised,
+        raised,
+        basis,
+        rule,
+        seeds,
+        share < 1);
   }
 
   /**
@@ -205,7 +224,7 @@ public record Effect(
   }
 
   private Effect with(double adjusted, double corrected) {
-    return new Effect(change, intervals, corrected, p, adjusted, basis, rule);
+    return new Effect(change, intervals, corrected, p, adjusted, basis, rule, seeds, sequential);
   }
 
   private static Interval exponential(Interval logs) {

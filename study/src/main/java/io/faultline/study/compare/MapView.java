@@ -77,8 +77,8 @@ record MapView(
   }
 
   @Override
-  public List<String> sentences(Sizing sizing) {
-    return sizing.sentences(MapText.seeds(map));
+  public String seeds(Sizing sizing) {
+    return MapText.seeds(map);
   }
 
   @Override

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** A comparison at a smaller size, or within a budget. */
 public final class ScaledComparison {
 
-  /** Its result has the sentences of the sizing among its warnings. */
-  public record Answer(ComparisonResult result, Sizing sizing) {}
-
   /** Without a budget, the second size has as many runs as it takes to see a spread. */
   private static final int CHECK_SEEDS = 2;
 
@@ -79,11 +76,11 @@ public final class ScaledComparison {
   }
 
   /** Makes the runs. */
-  public Answer run() throws InterruptedException {
+  public ComparisonResult run() throws InterruptedException {
     return runner.reusingRuntimes(this::measure);
   }
 
-  private Answer measure() throws InterruptedException {
+  private ComparisonResult measure() throws InterruptedException {
     ScaledStudy.Answer answer =
         budgeted == null
             ? new ScaledStudy(question, runner).measure(scales, plan.sampling(), check())
@@ -93,13 +90,11 @@ public final class ScaledComparison {
     if (answer.sizing().doubts().isEmpty()) {
       result = new MachineRepeats(runner, stepsOfRepeats).addedTo(result);
     }
-    return new Answer(
-        new ComparisonResult(
-            result.workloads(),
-            result.baseline(),
-            result.metrics(),
-            Stream.concat(answer.sizing().sentences().stream(), result.warnings().stream())
-                .toList()),
+    return new ComparisonResult(
+        result.workloads(),
+        result.baseline(),
+        result.metrics(),
+        result.warnings(),
         answer.sizing());
   }
 

@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import io.faultline.config.Experiment;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.output.Failures;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,7 @@ final class ScaledStudy {
         pairs,
         sides,
         scales.isFull() ? List.of() : large.measure(question::checks, check, 1),
+        List.of(),
         List.of());
   }
 
@@ -98,14 +100,15 @@ final class ScaledStudy {
     return Effect.corrected(pairs.stream().map(pair -> pair.effect(sides)).toList());
   }
 
-  /** Compares the two sizes, and adds the reasons not to trust the scaling to some doubts. */
+  /** Compares the two sizes, and adds what the scaling leaves open to some doubts and caveats. */
   Answer answer(
       @Nullable String budget,
       Scales scales,
       List<Pair> pairs,
       List<Side> sides,
       List<Side> checked,
-      List<String> known) {
+      List<String> known,
+      List<String> knownCaveats) {
     int seeds = seeds(sides);
     List<Effect> effects = effects(pairs, sides);
     List<Sizing.Check> checks = new ArrayList<>();
@@ -123,12 +126,26 @@ final class ScaledStudy {
       }
     }
     List<String> doubts = new ArrayList<>();
-    if (!scales.isFull()) {
-      distrust(scales.search(), Stream.concat(sides.stream(), checked.stream()))
-          .ifPresent(doubts::add);
+    List<String> caveats = new ArrayList<>(knownCaveats);
+    boolean atFullSize = !checked.isEmpty() && scales.confirmation() == 1;
+    Optional<String> hiddenKill = atFullSize ? hiddenKill(sides, checked) : Optional.empty();
+    hiddenKill.ifPresent(doubts::add);
+    boolean killed = Stream.concat(sides.stream(), checked.stream()).anyMatch(it -> it.kills() > 0);
+    if (atFullSize && checkedShare() == 1) {
+      distortion(scales.search())
+          .ifPresent(why -> caveats.add("Only the main metric was checked at full size. " + why));
+    } else if (!scales.isFull() && killed) {
+      doubts.add(
+          "A process was killed, and kills depend on batches and reserves that are not scaled."
+              + " Check the result with --scale 1.");
+    } else if (!scales.isFull()) {
+      distortion(scales.search()).ifPresent(doubts::add);
+      caveats.add(Sizing.KILLS_UNCHECKED);
     }
-    if (!holds || !checks.stream().allMatch(Sizing.Check::holds)) {
+    if (hiddenKill.isEmpty() && !(holds && checks.stream().allMatch(Sizing.Check::holds))) {
       doubts.add("The verdict depends on the size, so check it with --scale 1.");
+    } else if (!checks.stream().allMatch(Sizing.Check::sameAmount)) {
+      doubts.add("The amount depends on the size, so measure it with --scale 1.");
     }
     doubts.addAll(known);
     return new Answer(
@@ -141,15 +158,28 @@ final class ScaledStudy {
             checked.isEmpty() ? null : scales.confirmation(),
             seeds(checked),
             checks,
-            doubts));
+            doubts,
+            caveats));
   }
 
-  private Optional<String> distrust(int divisor, Stream<Side> measured) {
-    if (measured.anyMatch(side -> side.kills() > 0)) {
-      return Optional.of(
-          "A process was killed, and kills depend on batches and reserves that are not scaled."
-              + " Check the result with --scale 1.");
-    }
+  /** Names the first side that has a kill at only one of the sizes, if the second is the full. */
+  private static Optional<String> hiddenKill(List<Side> sides, List<Side> full) {
+    return IntStream.range(0, sides.size())
+        .filter(i -> !full.get(i).runs().isEmpty())
+        .filter(i -> (full.get(i).kills() > 0) != (sides.get(i).kills() > 0))
+        .mapToObj(full::get)
+        .findFirst()
+        .map(
+            side ->
+                "A process was killed with %s %s. Use --scale 1."
+                    .formatted(
+                        Failures.oneLine(side.label()),
+                        side.kills() > 0
+                            ? "at full size, but not at the smaller one"
+                            : "at the smaller size, but not at the full one"));
+  }
+
+  private Optional<String> distortion(int divisor) {
     List<Experiment> full = question.combinations().stream().map(Combination::experiment).toList();
     return new Scaling(1.0 / divisor)
         .shrinkerWarning(full)
@@ -157,10 +187,10 @@ final class ScaledStudy {
             () ->
                 ScaleChoice.distortions(full, divisor).stream()
                     .findFirst()
-                    .map(reason -> "It may be wrong, because " + reason + "."));
+                    .map(reason -> "Scaled values may be wrong, because " + reason + "."));
   }
 
-  private static int seeds(List<Side> sides) {
+  static int seeds(List<Side> sides) {
     return sides.stream().mapToInt(side -> side.seeds().size()).max().orElse(0);
   }
 

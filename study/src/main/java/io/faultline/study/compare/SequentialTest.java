@@ -11,10 +11,16 @@ import java.util.TreeMap;
  * Adds seeds until all verdicts are settled. It looks at the results after 5, 10, 20 seeds and so
  * on, and each look uses half of the significance level that is left. The chance of a false
  * difference at any look therefore stays below that level.
+ *
+ * <p>An interval cannot know of an outcome that no seed has shown, and it is narrowest in just the
+ * samples that lack one. So two sides are alike only from {@link #ALIKE_SEEDS} on.
  */
 final class SequentialTest {
 
   static final int FIRST_SEEDS = 5;
+
+  /** So many seeds miss an outcome of one run in five in 1.2 % of all samples. */
+  static final int ALIKE_SEEDS = 20;
 
   /** The limit unless the user gives one. */
   static final int MOST_SEEDS = 160;
@@ -118,17 +124,39 @@ final class SequentialTest {
     return Math.min(FIRST_SEEDS, study.affordable(0));
   }
 
-  /** A look with hardly more seeds would lose more by its smaller share than it gains. */
+  /**
+   * A look with hardly more seeds would lose more by its smaller share than it gains, unless it is
+   * the first that can find two sides alike.
+   */
   private static boolean isWorthALook(int seeds, int next) {
-    return 2L * next >= 3L * seeds;
+    return 2L * next >= 3L * seeds || (seeds < ALIKE_SEEDS && next >= ALIKE_SEEDS);
   }
 
   /** Whether more seeds could still change the verdict. */
   static boolean isOpen(Effect effect) {
+    return isWide(effect) || onlyLooksAlike(effect);
+  }
+
+  /** Whether the seeds leave room both for no change and for one beyond the margin. */
+  static boolean isWide(Effect effect) {
     double margin = margin(effect);
     return effect.basis() == Effect.Basis.TESTED
         && !effect.counts()
         && effect.interval().filter(it -> it.low() >= -margin && it.high() <= margin).isEmpty();
+  }
+
+  /** Whether the seeds agree that the sides are alike, but are too few to show a rare outcome. */
+  static boolean onlyLooksAlike(Effect effect) {
+    return effect.sequential()
+        && effect.seeds() < ALIKE_SEEDS
+        && effect.basis() != Effect.Basis.TOO_FEW_SEEDS
+        && !effect.counts()
+        && !isWide(effect);
+  }
+
+  /** The largest share of all runs that can have an outcome which none of so many seeds had. */
+  static double unseenShare(int seeds) {
+    return 1 - Math.pow(Rule.LEVEL, 1.0 / seeds);
   }
 
   /** A change of at most this size is no answer to which side is better. */

@@ -6,6 +6,7 @@ import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param scale the divisor of the size
  * @param checkScale that of the second size; null if there was none
  * @param doubts why the answer is undecided
+ * @param caveats what else remains open, although the answer stands
  */
 public record Sizing(
     @Nullable String budget,
@@ -24,15 +26,29 @@ public record Sizing(
     @Nullable Integer checkScale,
     int checkSeeds,
     List<Check> checks,
-    List<String> doubts) {
+    List<String> doubts,
+    List<String> caveats) {
+
+  /** A smaller machine waits for swap writes, and so survives where the full size may not. */
+  static final String KILLS_UNCHECKED =
+      "Kills were not checked, because a smaller machine can hide them. Use --scale 1 for that.";
+
+  /** Of a value that has nearly vanished, the model error is taken of this share of its base. */
+  private static final double LEAST_RATIO = 0.1;
 
   /**
    * One change at both sizes, as a share of its base.
    *
    * @param holds whether both give the same verdict, as far as the seeds can tell
+   * @param sameAmount whether the seeds and the model error explain the gap between the two
    */
   public record Check(
-      String label, String metric, double change, double checkChange, boolean holds) {
+      String label,
+      String metric,
+      double change,
+      double checkChange,
+      boolean holds,
+      boolean sameAmount) {
 
     /** Compares an effect of so many seeds with the change of a few at the second size. */
     static Check of(
@@ -47,7 +63,15 @@ public record Sizing(
           !(differs && change * checkChange < 0)
               && (differs == (Math.abs(checkChange) > margin)
                   || Math.abs(checkChange - change) <= Math.max(noise, margin / 2));
-      return new Check(pair.label(), pair.metric(), change, checkChange, holds);
+      boolean sameAmount =
+          Math.abs(checkChange - change) <= noise + margin * Math.max(LEAST_RATIO, 1 + change);
+      return new Check(
+          pair.label(),
+          pair.metric(),
+          change,
+          checkChange,
+          holds,
+          sameAmount || (holds && !differs));
     }
 
     /** Whether the verdict holds if a change has no size, as after a rise from 0. */
@@ -76,17 +100,43 @@ public record Sizing(
     return doubts.isEmpty();
   }
 
-  /** What was emulated, what the second size gave, and each doubt. */
+  /** What remains open, what was emulated, and what the second size gave. */
   public List<String> sentences() {
-    return sentences(String.valueOf(seeds));
+    return Stream.concat(open().stream(), spent(String.valueOf(seeds)).stream()).toList();
   }
 
-  /** The same with the seeds in words, such as "5 to 40". */
-  List<String> sentences(String used) {
-    List<String> sentences = new ArrayList<>();
-    for (String doubt : doubts) {
-      sentences.add(sentences.isEmpty() ? "The answer is undecided. " + doubt : doubt);
+  /** The sentences of an answer, after what remains open and before what was emulated. */
+  List<String> around(List<String> answer) {
+    List<String> sentences = new ArrayList<>(answer);
+    if (decided() && caveats.equals(List.of(KILLS_UNCHECKED)) && !answer.isEmpty()) {
+      sentences.set(0, answer.get(0).replaceFirst("\\.?$", ", but kills were not checked."));
+    } else {
+      sentences.addAll(0, open());
     }
+    sentences.addAll(spent(String.valueOf(seeds)));
+    return sentences;
+  }
+
+  /** The doubts and the caveats. */
+  List<String> open() {
+    List<String> sentences = new ArrayList<>(doubts);
+    if (!decided()) {
+      String first = doubts.get(0);
+      sentences.set(
+          0,
+          "The answer is undecided: "
+              + Character.toLowerCase(first.charAt(0))
+              + first.substring(1));
+    }
+    sentences.addAll(caveats);
+    return sentences;
+  }
+
+  /**
+   * What was emulated with the seeds in words, such as "5 to 40", and what the second size gave.
+   */
+  List<String> spent(String used) {
+    List<String> sentences = new ArrayList<>();
     sentences.add(
         "%s %s seeds %s%s."
             .formatted(
@@ -99,6 +149,7 @@ public record Sizing(
       checks.stream()
           .max(
               Comparator.comparing((Check each) -> !each.holds())
+                  .thenComparing(each -> !each.sameAmount())
                   .thenComparingDouble(each -> Math.abs(each.checkChange() - each.change())))
           .map(
               worst ->

@@ -246,8 +246,15 @@ public record WorkloadRuns(String name, List<Side> sides) {
           Rule.COMPARE
               .withLockLimit(limit() != null || base.limit() != null)
               .withModelError(Metrics.unit(metric).isTimed() ? Rule.MODEL_ERROR : 0);
-      return Effect.between(base.sample(metric), sample(metric), pairsWith(base), rule)
-          .withShareOfLevel(shareOfLevel);
+      Effect effect = Effect.between(base.sample(metric), sample(metric), pairsWith(base), rule);
+      // Further seeds would repeat the same runs, so such an effect is not one look of several.
+      boolean fixed =
+          shareOfLevel < 1 && effect.isDeterministic() && ignoresSeed() && base.ignoresSeed();
+      return fixed ? effect : effect.withShareOfLevel(shareOfLevel);
+    }
+
+    private boolean ignoresSeed() {
+      return experiment != null && ComparisonPlan.leavesNothingToChance(experiment);
     }
 
     /** See {@link SideGrades#of}. */
