@@ -73,7 +73,8 @@ class UnrecordedTest {
       throws IOException {
     String settings = "devices.ssd.spread = 1\n" + limit;
     assertThat(with(settings, true)).isEmpty();
-    assertThat(with(settings + "\nreadahead { scope = task, reach = kernel }", true)).containsExactly(expected);
+    assertThat(with(settings + "\nreadahead { scope = task, reach = kernel }", true))
+        .containsExactly(expected);
   }
 
   @ParameterizedTest
