@@ -1692,6 +1692,21 @@ public final class KernelRule<V> {
           .since(6, 3, true, "with MADV_SEQUENTIAL or MADV_RANDOM")
           .from("folio_referenced_one 6.1, invalid_folio_referenced_vma 6.12, 7.3 [V]");
 
+  public static final KernelRule<Boolean> ADVICE_MARKS_WORKINGSET =
+      rule(
+              "advice-marks-workingset",
+              "active page in MADV_COLD or MADV_PAGEOUT",
+              false,
+              "gets no mark")
+          .since(6, 6, true, "is marked as working set")
+          .from("madvise_cold_or_pageout_pte_range 6.1.197, 6.12.124 [V]");
+
+  /** A backport to 6.6.y was posted in November 2026. Its version is not known. */
+  public static final KernelRule<Boolean> PAGEOUT_IGNORES_REFERENCES =
+      rule("pageout-ignores-references", "page that is touched during MADV_PAGEOUT", false, "stays")
+          .since(6, 9, true, "is evicted")
+          .from("mm/madvise.c and reclaim_folio_list 6.1.197, 6.12.124, diff of the commit [V]");
+
   public static final KernelRule<Boolean> FILE_CONTEXT_EXCEEDS_REQUEST =
       rule("file-context-exceeds-request", "cached pages that make a miss sequential", false, "one")
           .since(3, 12, true, "more than are requested")

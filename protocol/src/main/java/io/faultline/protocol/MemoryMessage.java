@@ -373,13 +373,19 @@ public sealed interface MemoryMessage {
   sealed interface ReclaimRequest extends MemoryMessage {}
 
   /**
-   * A VMA asks memory to evict the pages of one page table, even if they are in use ({@code
-   * reclaim_pages}).
+   * A VMA asks memory to evict the pages of one page table ({@code reclaim_pages}). Their writes
+   * may wait for {@link FinishPlug}.
    *
    * @param frames in the order of their addresses
+   * @param ignoresReferences false if the VMA has cleared their young bits, so that a page stays if
+   *     it is touched before its turn
    * @param rest the remainder of the range, which is sent to the VMA when the CPU time has passed
    */
-  record ReclaimPages(int vma, int[] frames, VmaMessage.PageOut rest) implements ReclaimRequest {}
+  record ReclaimPages(int vma, int[] frames, boolean ignoresReferences, VmaMessage.PageOut rest)
+      implements ReclaimRequest {}
+
+  /** A call of {@code MADV_PAGEOUT} that has sent {@link ReclaimPages} has walked its range. */
+  record FinishPlug(int task) implements ReclaimRequest {}
 
   /** A VMA reports the pages that {@code MADV_COLD} has found in one page table. */
   record Deactivate(int cpu, int[] frames, boolean[] inSwapCache) implements ReclaimRequest {}

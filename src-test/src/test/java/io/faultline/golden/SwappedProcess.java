@@ -207,6 +207,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     vmaReadahead,
                     false,
                     false,
+                    true,
                     1,
                     false,
                     false,

@@ -262,7 +262,8 @@ class LocksTest {
                 "{ vma = v, accesses = 0, give-back = pageout }",
                 "{ vma = v, pattern = sequential, give-back = pageout }");
 
-    assertThat(Runs.text(reader, "kernel=\"4.2\"").locks().shootdowns().count()).isEqualTo(256);
+    // The end of the call adds one, because its walk has cleared young bits.
+    assertThat(Runs.text(reader, "kernel=\"4.2\"").locks().shootdowns().count()).isEqualTo(256 + 1);
     assertThat(Runs.text(reader, "kernel=\"4.3\"").locks().shootdowns().count()).isBetween(3L, 8L);
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -110,19 +111,22 @@ class InnerPointsTest {
     }
   }
 
-  @Test
-  void theLaterPagesOfAHeldBatchStayMapped() {
-    try (SteppedMachine machine = ONE_BATCH.checkedAlways().start()) {
+  /** The other thread touches the last page during the hold, which spares it on older kernels. */
+  @ParameterizedTest
+  @CsvSource({"true, 4", "false, 3"})
+  void theLaterPagesOfAHeldBatchStayMapped(boolean ignoresReferences, int evicted) {
+    Scenario batch = ONE_BATCH.set("rules.pageout-ignores-references=" + ignoresReferences);
+    try (SteppedMachine machine = batch.checkedAlways().start()) {
       machine.runUntil("p.a", "folio_trylock", 2).hold("p.a").runOthers();
       assertThat(List.of(0, 1, 2, 3))
           .map(page -> machine.page("p.v", page))
           .containsExactly(PageState.ZSWAP, PageState.ZSWAP, PageState.MAPPED, PageState.MAPPED);
       assertThat(first(machine, "folio_trylock").page()).hasValue(2);
       RunAssert run = machine.finish().keepsInvariants();
-      run.counter("zswpout").isEqualTo(4);
+      run.counter("zswpout").isEqualTo(evicted);
       run.counter("zswpin").isZero();
     }
-    ONE_BATCH.explore(2).assertNoFailure();
+    batch.explore(2).assertNoFailure();
   }
 
   @Test

@@ -119,6 +119,7 @@ class VmaTest {
                     vmaReadahead,
                     chargesWhenMapped,
                     storeFreesSlot,
+                    true,
                     1,
                     false,
                     true,

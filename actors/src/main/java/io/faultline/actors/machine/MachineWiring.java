@@ -188,6 +188,7 @@ record MachineWiring(
                             !KernelRule.CHARGES_WINDOW_WHEN_ALLOCATED.in(experiment.kernel()),
                             !KernelRule.WRITE_FAULT_FREES_SLOT_BEFORE_MAPPING.in(
                                 experiment.kernel()),
+                            KernelRule.PAGEOUT_IGNORES_REFERENCES.in(experiment.kernel()),
                             SwapLocks.freedTogether(experiment.kernel()),
                             lru.hearsOfAccesses(),
                             lru.hearsOfMapping(),

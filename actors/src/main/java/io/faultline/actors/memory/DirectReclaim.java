@@ -120,14 +120,9 @@ final class DirectReclaim {
     return number;
   }
 
-  /**
-   * The end of a sleep takes a snapshot of the cgroup's refaults, as the end of a reclaim does.
-   * Linux takes none here, so its next reclaim also sees the refaults of other tasks in the sleep.
-   */
   void endSleep(ChargeState.Throttled slept) {
     charges.set(slept.number(), null);
     jobs.returnNumber(slept.number());
-    reclaim.snapshotRefaults(slept.debt().payer());
   }
 
   /** The charges that reclaim or are throttled. */
@@ -241,7 +236,7 @@ final class DirectReclaim {
     }
 
     @Override
-    public boolean isInWindowPlug() {
+    public boolean isInOuterPlug() {
       return charge.plug != null;
     }
 

@@ -79,6 +79,11 @@ public interface LruPolicy {
     throw new IllegalStateException("only the kernel's LRUs support MADV_COLD");
   }
 
+  /** {@code folio_test_active} of a listed page. MGLRU clears that flag when it lists a page. */
+  default boolean isActive(Group group, int frame) {
+    return false;
+  }
+
   /** The task that missed a page of a {@link FileSet} reads it, after {@link #fileRead}. */
   default void accessedAfterMiss(Group group, int frame) {
     accessed(group, frame);

@@ -5,8 +5,11 @@ import io.faultline.config.KernelRule;
 import io.faultline.protocol.BlockDeviceMessage.ReadsPlugged;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.VirtualClock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
-/** Tells the drives about the block plugs that charges hold or wait for. */
+/** Tells the drives about the block plugs that charges and calls of madvise hold. */
 final class Plugs {
 
   private final ReclaimJobs jobs;
@@ -15,6 +18,10 @@ final class Plugs {
   private final ActorRef<MemoryMessage> self;
   private final boolean readAwaitsRun;
   private final boolean reclaimFlushes;
+
+  /** The number of all reclaims of a call of {@code MADV_PAGEOUT}, by its thread. */
+  private final Map<Integer, Integer> ofCalls = new TreeMap<>();
+
   private boolean watching;
 
   Plugs(
@@ -60,13 +67,25 @@ final class Plugs {
     }
   }
 
+  /** The plug of {@code do_madvise}, which the reclaims of all page tables of a range share. */
+  int ofCall(int thread) {
+    return ofCalls.computeIfAbsent(thread, any -> jobs.takeNumber());
+  }
+
+  /** {@code blk_finish_plug} at the end of that call. */
+  void finishCall(int thread) {
+    int writer = Objects.requireNonNull(ofCalls.remove(thread));
+    neighbours.unplugDrives(writer);
+    jobs.returnNumber(writer);
+  }
+
   /**
    * A charge waits without leaving its CPU, which no task in Linux does. A preempted reclaim might
    * then never reach the end of its plug, so plugs are flushed if a charge still waits a tick
    * later.
    */
   void watch() {
-    if (!watching && !jobs.withPlug().isEmpty()) {
+    if (!watching && !(jobs.withPlug().isEmpty() && ofCalls.isEmpty())) {
       watching = true;
       clock.tellAfter(Memory.TICK_NANOS, self, new MemoryMessage.CheckPlugs());
     }
@@ -76,6 +95,7 @@ final class Plugs {
     watching = false;
     if (anyWaits) {
       jobs.withPlug().forEach(job -> neighbours.unplugDrives(job.number));
+      ofCalls.values().forEach(neighbours::unplugDrives);
     }
   }
 }

@@ -116,10 +116,10 @@ final class Reclaim {
             return;
           }
           if (isDone(job)) {
-            if (!job.isOfWindow()) {
+            if (!job.isInOuterPlug()) {
               finishPlug(job);
             }
-            snapshotRefaults(job.target());
+            lru.finished(job.target()); // snapshot_refaults
             threads.get().finished(job);
             return;
           }
@@ -186,10 +186,6 @@ final class Reclaim {
     folioList.settleWork(job);
   }
 
-  void snapshotRefaults(Group target) {
-    lru.finished(target);
-  }
-
   void finishPlug(ReclaimJob job) {
     if (job.scan.finishPlug()) {
       neighbours.unplugDrives(job.number);
@@ -231,7 +227,7 @@ final class Reclaim {
       return false;
     }
     // The plug of lru_gen_shrink_node includes shrink_slab.
-    boolean underPlug = job.isOfWindow() || (!isClassic && job.isOfRoot());
+    boolean underPlug = job.isInOuterPlug() || (!isClassic && job.isOfRoot());
     if (!underPlug) {
       finishPlug(job); // that of shrink_lruvec, which has returned
     }
@@ -262,7 +258,7 @@ final class Reclaim {
     if (job.scan.wakesFlusher) {
       neighbours.wakeFlushers(job);
     }
-    if (!job.isOfWindow()) {
+    if (!job.isInOuterPlug()) {
       finishPlug(job);
     }
     boolean enough = lru.endScan(job);

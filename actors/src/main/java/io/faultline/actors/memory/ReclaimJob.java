@@ -209,24 +209,29 @@ public final class ReclaimJob {
     return caller == Caller.WRITER;
   }
 
-  /** Whether it serves {@code MADV_PAGEOUT}, which evicts pages that are in use as well. */
+  /** Whether it serves {@code MADV_PAGEOUT}, which chooses its pages without a scan. */
   boolean isAdvised() {
     return caller == Caller.ADVICE;
   }
 
+  /** See {@link Requester#ignoresReferences}. */
+  boolean ignoresReferences() {
+    return requester.ignoresReferences();
+  }
+
   /**
-   * Whether it runs inside the block plug of a swap readahead window. {@code blk_finish_plug}
-   * ignores a nested plug, so the end of a scan does not submit its writes.
+   * Whether it runs inside the block plug of a swap readahead window or of madvise. {@code
+   * blk_finish_plug} ignores a nested plug, so the end of a scan does not submit its writes.
    *
-   * <p>Source: mm/swap_state.c and block/blk-core.c, 6.1, 6.12 and 7.3 [V].
+   * <p>Source: mm/swap_state.c, mm/madvise.c and block/blk-core.c, 6.1, 6.12 and 7.3 [V].
    */
-  boolean isOfWindow() {
-    return requester.isInWindowPlug();
+  boolean isInOuterPlug() {
+    return requester.isInOuterPlug();
   }
 
   /** Whether requests may wait in its plug. */
   boolean holdsPlug() {
-    return isOfWindow() || scan.isPlugged();
+    return isInOuterPlug() || scan.isPlugged();
   }
 
   /** Whether its allocation lacks {@code __GFP_FS}. */

@@ -121,7 +121,7 @@ final class ReclaimJobs {
     return job;
   }
 
-  /** Reserves a number for a reclaim, or for all reclaims under a {@link WindowPlug}. */
+  /** Reserves a number for a reclaim, or for all reclaims under one of the {@link Plugs}. */
   int takeNumber() {
     int number = taken.nextClearBit(Writers.KSWAPD + kswapdThreads.size());
     taken.set(number);
@@ -137,10 +137,10 @@ final class ReclaimJobs {
     return all().filter(ReclaimJob::holdsPlug).toList();
   }
 
-  /** A reclaim is over. Its number is free for another one, unless a window keeps it. */
+  /** A reclaim is over. Its number is free for another one, unless an outer plug keeps it. */
   void end(ReclaimJob job) {
     jobs.set(job.number, null);
-    if (!job.isOfWindow()) {
+    if (!job.isInOuterPlug()) {
       returnNumber(job.number);
     }
     underWay--;

@@ -76,8 +76,13 @@ interface Requester {
     return vmSwappiness;
   }
 
-  /** See {@link ReclaimJob#isOfWindow}. */
-  default boolean isInWindowPlug() {
+  /** See {@link ReclaimJob#isInOuterPlug}. */
+  default boolean isInOuterPlug() {
+    return false;
+  }
+
+  /** {@code ignore_references}: whether it evicts pages that were found young. */
+  default boolean ignoresReferences() {
     return false;
   }
 

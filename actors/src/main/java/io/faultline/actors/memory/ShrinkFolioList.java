@@ -223,7 +223,7 @@ final class ShrinkFolioList {
           .swapCache()
           .tell(new Drop(job.number, job.cpu, dropped, heads, evictionAge, tiers(heads)));
     }
-    boolean lookAround = looksAround && !job.scan.agingActive && !job.isAdvised();
+    boolean lookAround = looksAround && !job.scan.agingActive && !job.ignoresReferences();
     for (long rest = batch.pending() & ~unmapped; rest != 0; ) {
       long part = batch.ofFirstVma(rest);
       int[] mapped = batch.framesOfPages(part, batch.vma(first(part)));
@@ -307,7 +307,7 @@ final class ShrinkFolioList {
       if (hasAnonVma) {
         // The walk of try_to_unmap is booked here too, because one message may do both.
         boolean unmaps = !job.scan.agingActive && !answer.references()[i].young();
-        state.locks().walkRmap(job, now, vma, unmaps && !job.isAdvised() ? 2 : 1);
+        state.locks().walkRmap(job, now, vma, unmaps && !job.ignoresReferences() ? 2 : 1);
       }
     }
     job.batch.answersAwaited--;
@@ -338,7 +338,7 @@ final class ShrinkFolioList {
     if (reference == Reference.YOUNG_IN_SEVERAL) {
       lru.accessedInSeveral(frame);
     }
-    boolean keeps = young && (!job.isAdvised() || reference == Reference.YOUNG_IN_SEVERAL);
+    boolean keeps = young && (!job.ignoresReferences() || reference == Reference.YOUNG_IN_SEVERAL);
     if (judgesEveryPage && !job.isAdvised() && reference != Reference.BUSY) {
       // The answer for a page with several young ptes does not say whether it has a slot.
       keeps = lru.keeps(job, frame, young) || reference == Reference.YOUNG_IN_SEVERAL;
@@ -346,7 +346,7 @@ final class ShrinkFolioList {
     if (job.scan.agingActive
         || keeps
         || reference == Reference.BUSY
-        || (foundYoung(frame) && !job.isAdvised())) {
+        || (foundYoung(frame) && !job.ignoresReferences())) {
       job.batch.settle(place, lru.inUse(job, frame, young, reference == Reference.YOUNG_WITH_SLOT));
     } else {
       frames.clearReferenced(frame);

@@ -8,12 +8,20 @@ import io.faultline.protocol.VmaMessage.Zap;
 import java.util.stream.IntStream;
 
 /** The page table walk of {@code MADV_PAGEOUT} (mm/madvise.c), which reclaims table by table. */
-record PageoutWalk(VmaState state, ActorRef<MemoryMessage> memory) {
+record PageoutWalk(VmaState state, ActorRef<MemoryMessage> memory, boolean ignoresReferences) {
+
+  /** What the walk has found in one page table. */
+  enum Found {
+    NOTHING,
+    PAGES,
+    /** Pages, of which some were young and have been made old. That needs a flush of the TLBs. */
+    CLEARED_YOUNG
+  }
 
   /** Hands the pages of the next page table that has any to memory. Returns false at the end. */
   boolean goOn(Zap range) {
     for (int first = range.first(); first < range.end(); first = endOfTable(first, range)) {
-      if (reclaimTable(first, range)) {
+      if (reclaimTable(first, range) != Found.NOTHING) {
         return true;
       }
     }
@@ -43,8 +51,8 @@ record PageoutWalk(VmaState state, ActorRef<MemoryMessage> memory) {
     return exists;
   }
 
-  /** Hands the pages of that part to memory, and returns whether it has any. */
-  boolean reclaimTable(int first, Zap range) {
+  /** Hands the pages of that part to memory. */
+  Found reclaimTable(int first, Zap range) {
     PageTable table = state.table();
     int end = endOfTable(first, range);
     int present = first;
@@ -52,17 +60,30 @@ record PageoutWalk(VmaState state, ActorRef<MemoryMessage> memory) {
       present++;
     }
     if (present == end) {
-      return false;
+      return Found.NOTHING;
     }
-    int[] frames =
+    int[] pages =
         IntStream.range(present, end)
             .filter(page -> table.present(page) && !table.mappedElsewhere(page, table.frame(page)))
-            .map(table::frame)
             .toArray();
-    if (frames.length > 0) {
-      Zap rest = new Zap(range.task(), range.cpu(), end, range.end(), range.replyTo());
-      memory.tell(new ReclaimPages(state.vma(), frames, new PageOut(rest)));
+    if (pages.length == 0) {
+      return Found.NOTHING;
     }
-    return frames.length > 0;
+    Found found = Found.PAGES;
+    for (int page : pages) {
+      if (!ignoresReferences && table.clearYoung(page)) {
+        state.recency().cleared(page);
+        found = Found.CLEARED_YOUNG;
+      }
+    }
+    Zap rest = new Zap(range.task(), range.cpu(), end, range.end(), range.replyTo());
+    int[] frames = table.frames(pages, 0, pages.length);
+    memory.tell(new ReclaimPages(state.vma(), frames, ignoresReferences, new PageOut(rest)));
+    return found;
+  }
+
+  /** {@code blk_finish_plug} in {@code do_madvise}, for a call that has found pages. */
+  void finishPlug(int task) {
+    memory.tell(new MemoryMessage.FinishPlug(task));
   }
 }

@@ -35,13 +35,21 @@ final class SetupPageout {
     int first = next;
     next += Math.min(asked.pages(), table.rowPages() - first);
     walk.state().interspersed(IntStream.range(first, next).filter(table::present).count());
-    goOn(new Zap(KernelThreads.PUSH_OUT, CPU, first, next, asked.replyTo()));
+    Zap range = new Zap(KernelThreads.PUSH_OUT, CPU, first, next, asked.replyTo());
+    if (!walk.goOn(range)) {
+      end(range);
+    }
   }
 
   /** Memory sends the rest of the range back after each page table. */
   void goOn(Zap range) {
     if (!walk.goOn(range)) {
-      range.replyTo().tell(new Zapped(0, false, CPU, 0));
+      walk.finishPlug(range.task());
+      end(range);
     }
+  }
+
+  private static void end(Zap range) {
+    range.replyTo().tell(new Zapped(0, false, CPU, 0));
   }
 }

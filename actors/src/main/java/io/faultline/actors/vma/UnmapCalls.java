@@ -47,7 +47,7 @@ final class UnmapCalls {
     this.outside = outside;
     this.locks = outside.mmLocks();
     this.work = outside.work();
-    this.walk = new PageoutWalk(state, outside.memory());
+    this.walk = new PageoutWalk(state, outside.memory(), outside.pageoutIgnoresReferences());
     this.setupPageout = new SetupPageout(walk);
     this.self = self;
   }
@@ -137,6 +137,7 @@ final class UnmapCalls {
           () -> call.lock(Purpose.PAGEOUT),
           call::pageOut,
           call::finishGather,
+          call::finishPlug,
           call::unlock);
     }
   }
@@ -212,6 +213,7 @@ final class UnmapCalls {
     private boolean freedTables;
     private boolean clearedYoung;
     private boolean gathers;
+    private boolean reclaimed;
     private int present;
     private int tablesHeld;
     private boolean sleeps;
@@ -347,9 +349,13 @@ final class UnmapCalls {
       }
       steps.push(
           () -> {
-            if (!walk.reclaimTable(
-                first, new Zap(task, cpu, first, range.end(), range.replyTo()))) {
+            PageoutWalk.Found found =
+                walk.reclaimTable(first, new Zap(task, cpu, first, range.end(), range.replyTo()));
+            clearedYoung |= found == PageoutWalk.Found.CLEARED_YOUNG;
+            if (found == PageoutWalk.Found.NOTHING) {
               next();
+            } else {
+              reclaimed = true;
             }
           });
       spend(
@@ -369,6 +375,13 @@ final class UnmapCalls {
           calls.values().stream()
               .anyMatch(other -> other.gathers && state.table().row(other.range.first()) == row);
       flushTlb();
+    }
+
+    void finishPlug() {
+      if (reclaimed) {
+        walk.finishPlug(task);
+      }
+      next();
     }
 
     void willNeed() {

@@ -187,11 +187,15 @@ final class ClassicLru implements LruPolicy {
   }
 
   @Override
+  public boolean isActive(Group group, int frame) {
+    return frames.list(frame) == lists(group, frame).active();
+  }
+
+  @Override
   public boolean deactivate(Group group, int frame, boolean inSwapCache) {
     ListPair pair = lists(group, frame);
-    boolean active = frames.list(frame) == pair.active();
+    boolean active = isActive(group, frame);
     if (active) {
-      frames.mark(frame, Mark.WORKINGSET, true);
       pair.active().remove(frame);
       pair.inactive().addHead(frame);
     }
