@@ -722,7 +722,9 @@ public final class ExperimentReader {
           source
               + (place.equals(source) ? "" : " includes " + place + ", which")
               + " cannot be read: "
-              + (reason(e).contains("not found") ? "there is no such file" : reason(e)),
+              + (reason(e).matches(".*(not found|FileNotFoundException).*")
+                  ? "there is no such file"
+                  : reason(e)),
           e);
     } catch (ConfigException.UnresolvedSubstitution e) {
       throw new ConfigError(placeOf(e, source) + ": undefined substitution " + unresolved(e), e);

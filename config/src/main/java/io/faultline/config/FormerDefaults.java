@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.faultline.config.hocon.Section;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The defaults of the releases up to 0.6, with which their stored work keeps its meaning. The key
@@ -38,6 +39,15 @@ public final class FormerDefaults {
     return experiment.layered().hasPath(KEY) || experiment.statesSchedule()
         ? experiment
         : experiment.set(DECLINED);
+  }
+
+  /** What to do about a path in the files of work that was stored with these defaults. */
+  public static Optional<String> adviceOnPaths(Config reference) {
+    return Optional.of(
+            "if a path was written for release "
+                + FORMER
+                + ", make it relative to the file that names it, and repeat the command")
+        .filter(advice -> isFormer(reference));
   }
 
   /**

@@ -7,9 +7,12 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** Applies the rule of {@link InputName} to the traces that a file names, wherever it does so. */
@@ -23,7 +26,9 @@ public final class TracePaths {
 
   /** A resolved experiment, sweep or suite whose paths of traces start at the current directory. */
   public static Config located(Config parsed, Path file) {
-    return ((ConfigObject) located("", parsed.root(), InputName.directoryOf(file))).toConfig();
+    Path directory = InputName.directoryOf(file);
+    return replaced(
+        parsed, (stated, value) -> path(stated, InputName.directoryOf(value, directory)));
   }
 
   /** The same for settings, whose values are in HOCON. */
@@ -38,24 +43,53 @@ public final class TracePaths {
     return located;
   }
 
-  private static ConfigValue located(String key, ConfigValue value, Path directory) {
+  /** The paths of the traces that an experiment or a part of one names, as they are written. */
+  public static List<String> in(Config keys) {
+    List<String> paths = new ArrayList<>();
+    replaced(
+        keys,
+        (stated, value) -> {
+          paths.add(stated);
+          return stated;
+        });
+    return paths;
+  }
+
+  /** Writes each path that leads to the same place as one of {@code spellings} like that one. */
+  public static Config spelledAs(Config located, List<String> spellings) {
+    Map<Path, String> byPlace = new HashMap<>();
+    spellings.forEach(spelling -> byPlace.putIfAbsent(place(spelling), spelling));
+    return replaced(located, (stated, value) -> byPlace.getOrDefault(place(stated), stated));
+  }
+
+  private static Path place(String path) {
+    return Path.of(path).toAbsolutePath().normalize();
+  }
+
+  private static Config replaced(Config keys, BiFunction<String, ConfigValue, String> path) {
+    return ((ConfigObject) replaced("", keys.root(), path)).toConfig();
+  }
+
+  private static ConfigValue replaced(
+      String key, ConfigValue value, BiFunction<String, ConfigValue, String> path) {
     if (value instanceof ConfigObject object) {
       ConfigObject located = object;
       for (Map.Entry<String, ConfigValue> entry : object.entrySet()) {
-        ConfigValue child = located(key + "." + entry.getKey(), entry.getValue(), directory);
+        ConfigValue child = replaced(key + "." + entry.getKey(), entry.getValue(), path);
         if (!child.equals(entry.getValue())) {
           located = located.withValue(entry.getKey(), child);
         }
       }
       return located;
     } else if (value instanceof ConfigList list) {
-      List<ConfigValue> all = list.stream().map(each -> located(key, each, directory)).toList();
+      List<ConfigValue> all = list.stream().map(each -> replaced(key, each, path)).toList();
       return all.equals(List.copyOf(list))
           ? list
           : ConfigValueFactory.fromIterable(all).withOrigin(list.origin());
-    } else if (value.unwrapped() instanceof String stated && KEY.matcher(key).matches()) {
-      return ConfigValueFactory.fromAnyRef(path(stated, InputName.directoryOf(value, directory)))
-          .withOrigin(value.origin());
+    } else if (value.unwrapped() instanceof String stated
+        && KEY.matcher(key).matches()
+        && TraceReader.isPath(stated)) {
+      return ConfigValueFactory.fromAnyRef(path.apply(stated, value)).withOrigin(value.origin());
     }
     return value;
   }

@@ -67,6 +67,9 @@ record PartRun(
             : present.flatMap(
                 parts -> repeatOld ? parts.newest() : parts.begunByEarlierVersion(part));
     Optional<SweepRequest.Choice> resumed = earlier.flatMap(first -> request.resumed(first.plan()));
+    if (resumed.isEmpty()) {
+      earlier.ifPresent(first -> request.refuseFormerPaths(first.plan()));
+    }
     SweepRequest.Choice choice = resumed.orElseGet(request::started);
     PartFile.Header header =
         resumed.isPresent()

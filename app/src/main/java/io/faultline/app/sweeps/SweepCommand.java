@@ -296,7 +296,7 @@ public final class SweepCommand implements Callable<Integer> {
     if (!node.joined().isEmpty()) {
       throw new ConfigError("--part needs no cluster; leave out either --part or --join");
     }
-    SweepRequest request = request(false);
+    SweepRequest request = request(!fresh && SweepParts.in(run.directory()).isPresent());
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     Optional<SweepParts> others = SweepParts.in(run.directory());
     if (others.isEmpty()) {

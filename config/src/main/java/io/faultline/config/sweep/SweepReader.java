@@ -1,6 +1,7 @@
 package io.faultline.config.sweep;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a sweep: a file in HOCON, or a preset. */
@@ -88,12 +90,27 @@ public final class SweepReader {
    * with. It is empty if the file is not valid with them.
    */
   public static List<SweepSpec> readings(String presetOrFile, SweepSpec stored) {
+    return readings(presetOrFile, stored, stored.startedWith());
+  }
+
+  /** Whether a preset or file gives one of those readings with this version's bundled files too. */
+  public static boolean definesToday(String presetOrFile, SweepSpec reading) {
+    return readings(presetOrFile, reading, List.of(BundledFiles.current())).stream()
+        .anyMatch(reading::sameAs);
+  }
+
+  private static List<SweepSpec> readings(
+      String presetOrFile, SweepSpec stored, List<BundledFiles> candidates) {
+    // Up to 0.6.0, the paths of a sweep's own traces started at the current directory.
+    List<BiFunction<Config, Path, Config>> rules =
+        List.of(
+            (sweep, file) -> withPathsOf(stored, TracePaths.located(sweep, file)),
+            (sweep, file) -> sweep);
     List<SweepSpec> readings = new ArrayList<>();
-    for (BundledFiles bundled : stored.startedWith()) {
-      // Up to 0.6.0, the paths of a sweep's own traces started at the current directory.
-      for (boolean locatesTraces : List.of(true, false)) {
+    for (BundledFiles bundled : candidates) {
+      for (BiFunction<Config, Path, Config> paths : rules) {
         try {
-          readings.add(read(presetOrFile, bundled, locatesTraces));
+          readings.add(read(presetOrFile, bundled, paths));
         } catch (ConfigError e) {
           // The stored sweep was valid with these files, so this is another one.
         }
@@ -102,11 +119,30 @@ public final class SweepReader {
     return readings;
   }
 
-  static SweepSpec read(String named, BundledFiles bundled) {
-    return read(named, bundled, true);
+  /**
+   * An inline experiment and an axis are stored with the text of their paths, so another way to the
+   * same trace has to be written as it was then.
+   */
+  private static Config withPathsOf(SweepSpec stored, Config located) {
+    List<String> ofAxes =
+        stored.axes().stream()
+            .filter(axis -> axis.key().startsWith("processes"))
+            .flatMap(axis -> axis.values().stream().map(value -> axis.key() + "=" + value))
+            .filter(setting -> setting.contains("trace"))
+            .flatMap(setting -> TracePaths.in(ConfigFactory.parseString(setting)).stream())
+            .toList();
+    List<String> ofExperiment = TracePaths.in(ConfigFactory.parseString(stored.flat(0)));
+    return TracePaths.spelledAs(located.root().withOnlyKey(AXES).toConfig(), ofAxes)
+        .withFallback(
+            TracePaths.spelledAs(located.root().withoutKey(AXES).toConfig(), ofExperiment));
   }
 
-  private static SweepSpec read(String named, BundledFiles bundled, boolean locatesTraces) {
+  static SweepSpec read(String named, BundledFiles bundled) {
+    return read(named, bundled, TracePaths::located);
+  }
+
+  private static SweepSpec read(
+      String named, BundledFiles bundled, BiFunction<Config, Path, Config> paths) {
     String presetOrFile = InputName.unique(named, Path.of(""), SweepPresets.names()::contains);
     if (SweepPresets.names().contains(presetOrFile)) {
       String source = "preset " + presetOrFile;
@@ -147,10 +183,7 @@ public final class SweepReader {
       }
     }
     return new SweepReader(
-            presetOrFile,
-            InputName.directoryOf(file),
-            locatesTraces ? TracePaths.located(config, file) : config,
-            bundled)
+            presetOrFile, InputName.directoryOf(file), paths.apply(config, file), bundled)
         .spec(ExperimentReader.nameOf(file));
   }
 

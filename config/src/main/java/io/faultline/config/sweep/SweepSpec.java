@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.Interleaving;
 import io.faultline.config.KernelVersion;
 import io.faultline.config.hocon.BundledFiles;
@@ -238,6 +239,11 @@ public final class SweepSpec {
   /** The bundled files that it was read with, or all candidates if it does not record them. */
   List<BundledFiles> startedWith() {
     return bundled.isEmpty() ? BundledFiles.ofReleases() : List.of(BundledFiles.stored(bundled));
+  }
+
+  /** What to do if its files no longer lead to its inputs; empty if it has today's paths. */
+  public Optional<String> adviceOnPaths() {
+    return FormerDefaults.adviceOnPaths(startedWith().get(0).reference());
   }
 
   private Map<String, Object> fields() {

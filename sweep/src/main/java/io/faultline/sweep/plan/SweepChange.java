@@ -33,6 +33,8 @@ final class SweepChange {
   /** The index of each experiment that both have, in the later sweep by that in the earlier. */
   private final Map<Integer, Integer> shared = new HashMap<>();
 
+  private boolean experimentDiffers;
+
   private SweepChange(SweepSpec earlier, SweepSpec later) {
     this.earlier = earlier;
     this.later = later;
@@ -58,7 +60,9 @@ final class SweepChange {
   static SweepChange of(String presetOrFile, SweepSpec stored) {
     return SweepReader.readings(presetOrFile, stored).stream()
         .map(later -> new SweepChange(stored, later))
-        .min(Comparator.comparing((SweepChange change) -> change.conflict().isPresent()))
+        .min(
+            Comparator.comparing((SweepChange change) -> change.conflict().isPresent())
+                .thenComparing(change -> change.removed.size()))
         .orElseGet(() -> new SweepChange(stored, SweepReader.read(presetOrFile)));
   }
 
@@ -70,6 +74,11 @@ final class SweepChange {
   /** The first difference that leaves no run valid; empty if there is none. */
   Optional<String> conflict() {
     return conflicts.stream().findFirst();
+  }
+
+  /** What to do if the conflict may come from a path that has changed its meaning. */
+  Optional<String> adviceOnPaths() {
+    return experimentDiffers ? earlier.adviceOnPaths() : Optional.empty();
   }
 
   /** Names the values, seeds and interleavings that the later sweep lacks. */
@@ -132,6 +141,7 @@ final class SweepChange {
       }
       shared.put(i, place);
       if (!earlier.flat(i).equals(later.flat(place))) {
+        experimentDiffers = true;
         conflicts.add(
             "the experiment%s has changed%s"
                 .formatted(

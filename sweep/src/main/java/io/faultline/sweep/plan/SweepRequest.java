@@ -126,26 +126,59 @@ public final class SweepRequest {
    * @throws ConfigError if the file is invalid
    */
   public Change changed(SweepPlan plan) {
-    SweepSpec today = valid();
     SweepSpec stored = SweepSpec.parse(plan.text());
-    SweepChange change = SweepChange.of(presetOrFile, stored);
+    SweepChange change = changeOf(stored);
     SweepClasses classes = SweepClasses.storedIn(plan.text());
     Optional<String> conflict =
         change
             .conflict()
+            .map(what -> what + change.adviceOnPaths().map(advice -> "; " + advice).orElse(""))
             .or(() -> stillNamed(classes, change.later()).difference())
             .or(() -> difference(SweepTraces.storedIn(plan.text()), stored));
     if (conflict.isPresent()) {
       return new Change(started(), Optional.empty(), conflict.get());
     }
     List<String> notices = new ArrayList<>(unchecked(classes, stored));
-    if (!today.sameAs(change.later())) {
+    if (needsOldPreset(change.later())) {
       notices.add(OLD_PRESET);
     }
     return new Change(
         started(change.later(), notices),
         Optional.of(change.numbers()),
         change.removed().orElse(""));
+  }
+
+  /**
+   * Refuses a file that does not resume a stored sweep, if the cause may be a path that has changed
+   * its meaning.
+   */
+  public void refuseFormerPaths(SweepPlan plan) {
+    if (plan.name().equals(name())) {
+      SweepChange change = changeOf(SweepSpec.parse(plan.text()));
+      Optional<String> advice = change.adviceOnPaths();
+      if (advice.isPresent()) {
+        throw new ConfigError(
+            "%s: %s\n%s; otherwise choose another directory, or use --fresh"
+                .formatted(presetOrFile, change.conflict().orElseThrow(), advice.get()));
+      }
+    }
+  }
+
+  private SweepChange changeOf(SweepSpec stored) {
+    if (invalid != null) {
+      String why = String.valueOf(invalid.getMessage());
+      throw stored
+          .adviceOnPaths()
+          .filter(advice -> why.contains("no such file"))
+          .map(advice -> new ConfigError(why + "\n" + advice, invalid))
+          .orElse(invalid);
+    }
+    return SweepChange.of(presetOrFile, stored);
+  }
+
+  private boolean needsOldPreset(SweepSpec reading) {
+    return (current == null || !current.sameAs(reading))
+        && !SweepReader.definesToday(presetOrFile, reading);
   }
 
   /** A class that has left the sweep with its value may have changed, or be gone. */
@@ -187,10 +220,18 @@ public final class SweepRequest {
   public Optional<Choice> resumed(SweepPlan plan) {
     SweepSpec stored = SweepSpec.parse(plan.text());
     List<String> notices = new ArrayList<>(stored.kernelNotes());
-    if (current == null || !current.sameAs(stored)) {
-      if (!SweepReader.defines(presetOrFile, stored)) {
-        return Optional.empty();
-      }
+    Optional<SweepSpec> reading =
+        Optional.ofNullable(current)
+            .filter(stored::sameAs)
+            .or(
+                () ->
+                    SweepReader.readings(presetOrFile, stored).stream()
+                        .filter(stored::sameAs)
+                        .findFirst());
+    if (reading.isEmpty()) {
+      return Optional.empty();
+    }
+    if (needsOldPreset(stored)) {
       notices.add(OLD_PRESET);
     }
     SweepClasses classes = SweepClasses.storedIn(plan.text());
@@ -208,7 +249,7 @@ public final class SweepRequest {
     notices.addAll(unchecked(classes, stored));
     String version =
         plan.id().equals(id(stored, classes, traces)) ? Version.number() : plan.version();
-    String text = current == null ? plan.text() : current.withNames(plan.text());
+    String text = reading.get().withNames(plan.text());
     return Optional.of(
         new Choice(new SweepPlan(plan.id(), plan.name(), version, plan.points(), text), notices));
   }
