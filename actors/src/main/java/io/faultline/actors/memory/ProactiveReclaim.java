@@ -198,8 +198,9 @@ final class ProactiveReclaim {
     boolean fruitful = fruitlessRounds == 0;
     if (frames.underWriteback() > 0 && !fruitful && !neighbours.shrinker()) {
       boolean all = inCalls() && !endsEarly && frames.underWriteback() > LONG_BACKLOG_PAGES;
-      // The writes in kswapd's plug cannot start while this thread keeps the CPU that kswapd needs.
-      boolean sleeps = hasZswap() && kswapd.waitsWithPlug();
+      // The writes in the plug of kswapd or of zswap's worker cannot start while this thread keeps
+      // the CPU that they need.
+      boolean sleeps = hasZswap() && (kswapd.waitsWithPlug() || jobs.waitingForCpu() > 0);
       job.enter(new ReclaimState.AwaitingWrites(all, sleeps));
       if (sleeps) {
         cpus.tell(new Sleep(KernelThreads.PUSH_OUT, Reason.IDLE));
