@@ -4,7 +4,7 @@ import io.faultline.app.Main;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
 import io.faultline.config.hocon.SysctlNames;
-import io.faultline.config.sweep.Suites;
+import io.faultline.config.Suites;
 import io.faultline.config.sweep.SweepPresets;
 import io.faultline.study.compare.CurvePlan;
 import io.faultline.validation.reproduce.Reproduction;

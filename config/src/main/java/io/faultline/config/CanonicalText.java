@@ -18,6 +18,7 @@ final class CanonicalText {
 
   private static String of(Experiment experiment, boolean paths) {
     Node root = new Node();
+    FormerDefaults.print(root);
     KernelKeys.print(experiment.kernel(), root);
     experiment.machine().print(root.child("machine"));
     Node groups = root.child("groups");

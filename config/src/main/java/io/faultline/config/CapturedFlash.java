@@ -209,7 +209,7 @@ final class CapturedFlash {
         Math.round(
             Arrays.stream(latencies).map(each -> Math.min(each, longest)).average().orElseThrow());
     if (CapturedRead.quantile(latencies, 0.8) <= generous(CapturedRead.quantile(latencies, 0.2))) {
-      return keys(mean);
+      return keys(mean) + ", spread = 0"; // The capture shows a constant latency.
     }
     // A few slow reads count for the mean, but say too little about the shape of the tail.
     List<Percentile> percentiles =

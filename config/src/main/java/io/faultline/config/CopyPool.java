@@ -1,9 +1,9 @@
 package io.faultline.config;
 
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
@@ -62,7 +62,7 @@ final class CopyPool {
       return Optional.empty();
     }
     try {
-      for (Class<?> each : StaticState.reached(original).orElse(Set.of(original))) {
+      for (Class<?> each : StaticState.reached(original).orElse(Collections.singleton(original))) {
         if (each.getProtectionDomain().equals(original.getProtectionDomain())) {
           Optional<String> field = StaticState.difference(each, unused.loadClass(each.getName()));
           if (field.isPresent()) {

@@ -4,6 +4,7 @@ import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * What caches and other CPUs add to the instruction times in {@link CpuCosts}.
@@ -16,6 +17,8 @@ import java.util.Locale;
  */
 public record CpuModel(
     Kind kind, double slowdown, long lineTransferNanos, long shootdownNanos, long interruptNanos) {
+
+  static final String AUTO = "auto";
 
   private static final long LONGEST_NANOS = 1_000_000;
 
@@ -47,9 +50,16 @@ public record CpuModel(
     return shootdownNanos == 0 ? 0 : shootdownNanos + (targets - 1) * lineTransferNanos;
   }
 
-  /** Reads its keys from the section {@code machine.cpu}. */
-  static CpuModel read(Section cpu) {
-    CpuModel usual = of(cpu.choice("model", Kind::word, List.of(Kind.values())));
+  /**
+   * Reads its keys from the section {@code machine.cpu}.
+   *
+   * @param automatic what {@code auto} stands for
+   */
+  static CpuModel read(Section cpu, Kind automatic) {
+    List<String> words =
+        Stream.concat(Stream.of(AUTO), Stream.of(Kind.values()).map(Kind::word)).toList();
+    int chosen = words.indexOf(cpu.choice("model", word -> word, words));
+    CpuModel usual = of(chosen == 0 ? automatic : Kind.values()[chosen - 1]);
     return new CpuModel(
         usual.kind,
         cpu.has("slowdown") ? cpu.real("slowdown", 1, false, 100) : usual.slowdown,
@@ -68,9 +78,7 @@ public record CpuModel(
 
   void print(Node cpu) {
     CpuModel usual = of(kind);
-    if (kind != Kind.GUEST) {
-      cpu.put("model", kind.word());
-    }
+    cpu.put("model", kind.word());
     if (slowdown != usual.slowdown) {
       cpu.real("slowdown", slowdown);
     }

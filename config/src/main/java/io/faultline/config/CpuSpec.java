@@ -32,7 +32,7 @@ public record CpuSpec(
         section.choice("scheduler", CpuScheduler::word, Arrays.asList(CpuScheduler.values())),
         section.nanos("time-slice", 1),
         CpuCosts.read(costs),
-        CpuModel.read(section),
+        CpuModel.read(section, CpuModel.Kind.GUEST), // until the tasks are known
         section.real("lock-scale", 1, false, LARGEST_LOCK_SCALE),
         section.flag("emulated"),
         section.flag("switches-in-aging"));

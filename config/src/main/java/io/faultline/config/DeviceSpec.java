@@ -79,12 +79,9 @@ public record DeviceSpec(
         name, rotational, model, figures, scheduler, queue, stated, actor, errors, spread);
   }
 
-  DeviceSpec with(LatencySpread other) {
-    return new DeviceSpec(
-        name, rotational, model, figures, scheduler, queue, postProcessing, actor, errors, other);
-  }
-
-  /** A device of which only the model is stated; it has the model's name. */
+  /**
+   * A device with a constant latency and the other defaults of a model; it has the model's name.
+   */
   public static DeviceSpec of(DeviceModel model) {
     return of(model, 0);
   }
@@ -154,7 +151,7 @@ public record DeviceSpec(
     figures.print(new FiguresOfDevice.Printer(node));
     queue.print(node);
     errors.print(node);
-    spread.print(node);
+    spread.print(node, of(model, 1).spread().varies());
     actor.ifPresent(className -> node.put(ACTOR, Node.quoted(className)));
     postProcessing.print(node, kernel);
   }

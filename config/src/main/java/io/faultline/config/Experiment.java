@@ -274,20 +274,6 @@ public record Experiment(
         parameters);
   }
 
-  Experiment withDevices(List<DeviceSpec> others) {
-    return with(
-        kernel,
-        machine,
-        groups,
-        others,
-        processes,
-        readahead,
-        seed,
-        interleaving,
-        schedule,
-        parameters);
-  }
-
   /** This on other CPUs. */
   public Experiment withCpus(int count, CpuModel model) {
     return with(

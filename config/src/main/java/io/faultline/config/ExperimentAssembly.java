@@ -102,6 +102,9 @@ final class ExperimentAssembly {
     PeriodicWork.check(root, experiment);
     ErrorRates.check(root, experiment);
     CaptureExperiment.check(experiment);
-    return ReadaheadReach.settled(root, experiment).withTaskSeeds(tasks::statesSeed);
+    CpuModel model =
+        CpuModel.read(root.section("machine").section("cpu"), BusyCpus.model(experiment));
+    return ReadaheadReach.settled(root, experiment.withCpus(machine.cpus(), model))
+        .withTaskSeeds(tasks::statesSeed);
   }
 }

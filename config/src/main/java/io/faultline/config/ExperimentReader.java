@@ -311,6 +311,11 @@ public final class ExperimentReader {
     return layered().hasPath(Order.KEY) ? this : set(Order.KEY + "=" + order);
   }
 
+  /** This with a constant latency on each drive that states neither a spread nor percentiles. */
+  public ExperimentReader withConstantDrives() {
+    return replaced(LatencySpread.constantUnlessStated(layered()), List.of(), List.of());
+  }
+
   /** Whether this has a schedule. An empty one replays the first run of a search. */
   public boolean statesSchedule() {
     return Schedule.isStated(layered());
@@ -357,6 +362,9 @@ public final class ExperimentReader {
     Config keys = layered();
     if (Schedule.isUnmarked(keys) || keys.hasPath(Observed.KEY)) {
       keys = orderedByDefault(Order.NAMES).layered(); // both rely on the order of the names
+    }
+    if (Schedule.isStated(keys)) {
+      keys = LatencySpread.constantUnlessStated(keys); // as in the search that has found it
     }
     Config completed = schema.completed(FormerDefaults.filledIn(keys, origin.reference()));
     Section stated = new Section(completed.root(), schema, survey);
@@ -509,7 +517,7 @@ public final class ExperimentReader {
     return with(values).kernelNotes();
   }
 
-  private ExperimentReader with(Map<String, String> values) {
+  ExperimentReader with(Map<String, String> values) {
     ExperimentReader reader = this;
     for (Map.Entry<String, String> value : values.entrySet()) {
       reader = reader.set(value.getKey() + "=" + value.getValue());

@@ -2,20 +2,25 @@ package io.faultline.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The defaults of the releases up to 0.6, with which their stored work keeps its meaning. The key
  * {@code defaults-of} selects them. Whatever a later release stores states that key, so the reader
- * of a sweep, recording, search or schedule takes its absence for 0.6.
+ * of a sweep, recording, witness or schedule takes its absence for 0.6.
  */
 public final class FormerDefaults {
 
   public static final String KEY = "defaults-of";
 
   private static final String FORMER = "0.6";
+  private static final int LAST_RESULTS = 8;
   private static final String CURRENT = "0.7";
 
   /** The setting that selects the former defaults. */
@@ -27,11 +32,34 @@ public final class FormerDefaults {
   private static final Config VALUES =
       ConfigFactory.parseString("machine.cpu.model = guest, readahead.reach = kernel");
 
+  /** The updates that plain versions stood for. The others were the mainline releases. */
+  private static final List<String> UPDATES =
+      List.of("6.1.195", "6.12.122", "6.16.12", "6.17.13", "6.18.15", "7.2.12", "7.3.8");
+
+  /** The backports of those updates that the plain versions were emulated without. */
+  private static final Map<Release, List<String>> LACKING =
+      Map.of(
+          Release.V6_1,
+          List.of(
+              "rules.mglru-cold-pages-skip-oldest=false", "rules.refused-charge-counts-max=false"),
+          Release.V6_12,
+          List.of("rules.mglru-stops-at-target=false"));
+
   private FormerDefaults() {}
+
+  /** Whether they were the defaults under a model number, which is 0 if it is not known. */
+  public static boolean applyTo(int results) {
+    return results <= LAST_RESULTS;
+  }
 
   /** A stored experiment, which has the former defaults unless it states others. */
   public static ExperimentReader ofStored(ExperimentReader stored) {
     return stored.layered().hasPath(KEY) ? stored : stored.set(SELECTED);
+  }
+
+  /** The settings of a stored search, with which its workloads can be repeated. */
+  public static List<String> selectedBefore(List<String> settings) {
+    return Stream.concat(Stream.of(SELECTED), settings.stream()).toList();
   }
 
   /** An experiment that is about to be stored, so that it says which defaults it has. */
@@ -62,11 +90,33 @@ public final class FormerDefaults {
     if (!former) {
       return keys;
     }
-    return LatencySpread.constantUnlessStated(keys).withFallback(VALUES);
+    return withFormerKernel(LatencySpread.constantUnlessStated(keys), reference)
+        .withFallback(VALUES);
+  }
+
+  /** Replaces a plain version by a whole one, if its rules were not those that it has today. */
+  private static Config withFormerKernel(Config keys, Config reference) {
+    Kernel stated =
+        KernelNotes.version(keys.withFallback(reference)).map(KernelVersion::kernel).orElse(null);
+    if (!(stated instanceof Release plain)) {
+      return keys;
+    }
+    String whole = plain + "." + StableSeries.update(plain, UPDATES).orElse(0);
+    List<String> lacking = LACKING.getOrDefault(plain, List.of());
+    if (lacking.isEmpty() && KernelVersion.named(whole).kernel().settingsOver(plain).isEmpty()) {
+      return keys;
+    }
+    return keys.withValue("kernel", ConfigValueFactory.fromAnyRef(whole))
+        .withFallback(ConfigFactory.parseString(String.join("\n", lacking)));
   }
 
   private static boolean isFormer(Config keys) {
     return String.valueOf(keys.getAnyRef(KEY)).equals(FORMER);
+  }
+
+  /** The canonical text is stored too. It states whatever the former defaults have filled in. */
+  static void print(Node root) {
+    root.put(KEY, CURRENT);
   }
 
   static void check(Section root) {

@@ -2,7 +2,6 @@ package io.faultline.config;
 
 import com.typesafe.config.ConfigValue;
 import io.faultline.config.hocon.HoconFile;
-import io.faultline.config.sweep.Suites;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -28,9 +28,7 @@ public record KernelChange(
     /** A commit or patch is added or taken away. */
     ORDINARY,
     /** The first kernel has a backport that the second never got. */
-    MISSING_BACKPORT,
-    /** Both versions have the commit, but a plain release is emulated without it. */
-    EMULATION_GAP
+    MISSING_BACKPORT
   }
 
   /** A rule gets a value. */
@@ -111,15 +109,9 @@ public record KernelChange(
         KernelCommit.of(rule, step.since())
             .orElseGet(() -> KernelCommit.unknown(sentence(rule, step.words())));
     boolean backported = hasBackport(with, commit);
-    Kind kind = Kind.ORDINARY;
-    if (!with.overrides().containsKey(rule) && !without.overrides().containsKey(rule)) {
-      if (hasBackport(without, commit)) {
-        kind = Kind.EMULATION_GAP;
-        commit = gap(without.base(), commit);
-      } else if (reverts && backported) {
-        kind = Kind.MISSING_BACKPORT;
-      }
-    }
+    boolean overridden =
+        with.overrides().containsKey(rule) || without.overrides().containsKey(rule);
+    Kind kind = reverts && backported && !overridden ? Kind.MISSING_BACKPORT : Kind.ORDINARY;
     return new KernelChange(
         backported ? with.base() : step.since(),
         reverts,
@@ -131,16 +123,8 @@ public record KernelChange(
     int update =
         kernel.unchanged() instanceof ExactKernel exact
             ? exact.update()
-            : StableSeries.recordedUpdate(kernel.base());
+            : StableSeries.newestUpdate(kernel.base());
     return StableSeries.reaches(kernel.base(), update, commit.stableVersions());
-  }
-
-  /** It has no hash, so that nothing can blame the commit. */
-  private static KernelCommit gap(Release plain, KernelCommit commit) {
-    return KernelCommit.unknown(
-        ("%s Linux %s and later updates do this too, but a plain %s is emulated without it."
-                + " State the exact version to find out whether your kernels differ in this.")
-            .formatted(commit.summary(), backport(plain, commit), plain));
   }
 
   private static String backport(Release series, KernelCommit commit) {
@@ -201,7 +185,6 @@ public record KernelChange(
           (reverts ? "Revert of " : "")
               + (release == null ? edits.get(0).rule().key() : commit().cited());
       case MISSING_BACKPORT -> "Missing backport of " + commit().cited();
-      case EMULATION_GAP -> "A gap in the emulation (" + edits.get(0).rule().key() + ")";
     };
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,11 @@ public record KernelCommit(
 
   static Optional<KernelCommit> of(KernelRule<?> rule, Release since) {
     return Optional.ofNullable(ALL.get(rule.name() + " " + since));
+  }
+
+  /** The first stable versions with a backport of any commit. */
+  static Stream<String> backports() {
+    return ALL.values().stream().flatMap(commit -> commit.stableVersions.stream());
   }
 
   static KernelCommit unknown(String summary) {

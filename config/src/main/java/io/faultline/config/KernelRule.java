@@ -1870,9 +1870,7 @@ public final class KernelRule<V> {
       backports.add(
           new Backport<>(
               series, StableSeries.update(series, List.of(version)).orElseThrow(), step));
-      if (StableSeries.isInPlain(series, name, commit)) {
-        ofRelease.set(series.ordinal(), step);
-      }
+      ofRelease.set(series.ordinal(), step);
     }
   }
 

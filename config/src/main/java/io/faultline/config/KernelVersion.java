@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * A kernel version as a user states it. An <em>exact</em> version names its stable update, as
  * {@code 6.12.48}, {@code 6.12.0} and {@code 6.12-rc5} do. Any other, such as {@code 6.12} or
- * {@code 5.14.0-503.el9}, selects the plain {@link Release}.
+ * {@code 5.14.0-503.el9}, selects the plain {@link Release}, which is its newest known update.
  */
 public final class KernelVersion {
 
@@ -54,7 +54,7 @@ public final class KernelVersion {
     boolean candidate = stated == 0 && parts.group("rc") != null;
     // Many vendors keep the third number at 0, whichever updates they have merged.
     exact = Release.taken(typed).isEmpty() && (stated > 0 || candidate || (numbered && !vendor));
-    update = exact ? stated : StableSeries.recordedUpdate(release);
+    update = exact ? stated : StableSeries.newestUpdate(release);
     emulated = release + (!exact ? "" : candidate ? "-rc" + parts.group("rc") : "." + stated);
   }
 
@@ -125,11 +125,14 @@ public final class KernelVersion {
     if (exact || update == 0) {
       return Optional.empty();
     }
-    List<String> gaps = StableSeries.gaps(release);
-    String gap = gaps.isEmpty() ? "" : ", without the backported " + String.join(" and ", gaps);
     return Optional.of(
-        "%s stands for the stable kernel %s.%d%s; write %s.0 for the mainline release"
-            .formatted(release, release, update, gap, release));
+        "%s stands for the stable kernel %s; write %s.0 for the mainline release"
+            .formatted(release, whole(), release));
+  }
+
+  /** Whether another version is an update of the same release with other rules. */
+  public boolean differsFrom(KernelVersion other) {
+    return release == other.release && !other.kernel().settingsOver(kernel()).isEmpty();
   }
 
   /**
@@ -139,55 +142,29 @@ public final class KernelVersion {
    * @param role what the other one is, such as {@code the recorded kernel}
    */
   public Optional<String> differenceFrom(KernelVersion other, String role) {
-    List<String> rules = other.kernel().settingsOver(kernel());
-    if (release != other.release || rules.isEmpty()) {
+    if (!differsFrom(other)) {
       return Optional.empty();
     }
+    List<String> rules = other.kernel().settingsOver(kernel());
     String own =
         exact
             ? emulated + " does not"
-            : "The plain %s does not, because it stands for %s".formatted(release, standsFor());
+            : "The plain %s does not, because it stands for %s".formatted(release, whole());
     return Optional.of(
         "%s is %s, which has %s. %s. To emulate the same kernel, set kernel=%s"
             .formatted(role, other.emulated, String.join(" and ", rules), own, other.emulated));
   }
 
-  /**
-   * How a plain release differs from its newest known update; empty for any other version.
-   *
-   * @param gapsToo whether to say so even if only the lasting gaps of the plain release differ
-   */
-  public Optional<String> differenceFromNewest(boolean gapsToo) {
-    if (exact || update == 0 || (!gapsToo && olderUpdate().isEmpty())) {
-      return Optional.empty();
-    }
-    KernelVersion newest = newestUpdate();
-    List<String> rules = newest.kernel().settingsOver(kernel());
-    if (rules.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "%s is emulated as %s. Its newest known update, %s, behaves differently (%s); to emulate that one, set kernel=%s"
-            .formatted(
-                release, standsFor(), newest.emulated, String.join(", ", rules), newest.emulated));
+  /** The release with the update that is emulated, such as {@code 7.3.11} for {@code 7.3}. */
+  public String whole() {
+    return release + "." + update;
   }
 
-  private String standsFor() {
-    boolean whole = StableSeries.gaps(release).isEmpty();
-    return release + "." + update + (whole ? "" : " without some backports");
-  }
-
-  /** The last stable update of its release that is known, or its own if that is later. */
-  public KernelVersion newestUpdate() {
-    return named(release + "." + Math.max(update, StableSeries.lastListedUpdate(release)));
-  }
-
-  /** The stable update that it stands for, such as 7.3.8, if a later one has other rules. */
+  /** Its stable update, such as 7.3.8, if the newest known one has other rules. */
   public Optional<String> olderUpdate() {
-    String own = release + "." + update;
-    return update == 0 || newestUpdate().kernel().settingsOver(named(own).kernel()).isEmpty()
+    return update == 0 || release.settingsOver(kernel()).isEmpty()
         ? Optional.empty()
-        : Optional.of(own);
+        : Optional.of(whole());
   }
 
   /** The note for a command that does not emulate this version; empty if it is no vendor's. */

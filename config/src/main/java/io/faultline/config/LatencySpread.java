@@ -41,7 +41,7 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
   /** Every model accepts {@code spread}, so that an experiment can vary the model. */
   static LatencySpread read(Section stated, Section withDefaults, DeviceModel model) {
     boolean measured = model.queued() && (stated.has(READS) || stated.has(WRITES));
-    double multiple = stated.has(SPREAD) ? stated.real(SPREAD, 0, false, 10) : measured ? 1 : 0;
+    double multiple = stated.has(SPREAD) ? stated.real(SPREAD, 0, false, 10) : 1;
     if (!model.queued() || (multiple == 0 && !measured)) {
       return NONE;
     }
@@ -50,24 +50,6 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
     return multiple == 0 || !model.hasLatency() || (reads.isEmpty() && writes.isEmpty())
         ? NONE
         : new LatencySpread(multiple, reads, writes);
-  }
-
-  /**
-   * The experiment with {@code spread = 1} on each constant drive that has a published
-   * distribution; empty if it has no such drive.
-   */
-  public static Optional<Experiment> ordinaryNoise(Experiment experiment) {
-    List<DeviceSpec> noisy =
-        experiment.devices().stream()
-            .map(
-                device ->
-                    device.spread().varies() || device.actor().isPresent()
-                        ? device
-                        : device.with(DeviceSpec.of(device.model(), 1).spread()))
-            .toList();
-    return noisy.equals(experiment.devices())
-        ? Optional.empty()
-        : Optional.of(experiment.withDevices(noisy));
   }
 
   /** The keys of an experiment, with {@code spread = 0} for each drive that states no variation. */
@@ -140,8 +122,13 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
         : mean;
   }
 
-  void print(Node node) {
-    if (varies()) {
+  /**
+   * Prints the keys.
+   *
+   * @param variesByDefault whether the drive's model has published percentiles
+   */
+  void print(Node node, boolean variesByDefault) {
+    if (varies() || variesByDefault) {
       node.real(SPREAD, multiple);
     }
     if (!reads.isEmpty()) {

@@ -30,8 +30,7 @@ final class Layers {
     for (String device : names(later.root(), "devices")) {
       if (changes(base, later, "devices", device, "model")) {
         kept = kept.withoutPath(ConfigUtil.joinPath("devices", device));
-        // The spread suits any model. Without it, a comparison of drives would also remove the
-        // noise.
+        // The spread suits any model, and a comparison of drives must not also change it.
         String[] path = {"devices", device, LatencySpread.SPREAD};
         ConfigValue spread =
             LatencySpread.statedIn(base.getObject(ConfigUtil.joinPath("devices", device)))

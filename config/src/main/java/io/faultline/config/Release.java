@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A plain Linux release. A recorded one has the backports of its {@link StableSeries}. {@link
- * KernelRule} has the rules that differ between releases.
+ * A plain Linux release. It has the backports of its newest known update. {@link KernelRule} has
+ * the rules that differ between releases.
  */
 public enum Release implements Kernel {
   V3_6,
@@ -116,7 +116,7 @@ public enum Release implements Kernel {
 
   /** Whether the emulation has been compared with a recording of this release. */
   public boolean isRecorded() {
-    return StableSeries.recordedUpdate(this) > 0;
+    return StableSeries.isRecorded(this);
   }
 
   /** Whether it is newer than the releases whose recorded times the emulation matches best. */

@@ -3,24 +3,15 @@ package io.faultline.config;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What is known about the stable updates of each release. */
 final class StableSeries {
 
-  /** The kernels that were recorded. A plain release stands for its entry. */
+  /** The kernels that were recorded. */
   private static final List<String> RECORDED =
       List.of("6.1.195", "6.12.122", "6.16.12", "6.17.13", "6.18.15", "7.2.12", "7.3.8");
-
-  /** The backports that a plain release is emulated without, so that its results stay the same. */
-  private static final Map<Release, List<String>> GAPS =
-      Map.of(
-          Release.V6_1,
-          List.of("081488051d28", "374f65b14819"),
-          Release.V6_12,
-          List.of("19999e479c2a"));
-
-  /** The one rule that a plain release has although the rest of its commit is a gap. */
-  private static final String OUTSIDE_GAPS = "mglru-protects-refaults";
 
   /** How far Debian's changelogs were searched for the titles in kernel-commits.tsv. */
   private static final List<String> LISTED =
@@ -33,31 +24,35 @@ final class StableSeries {
           """
               .split("\\s"));
 
+  /** The last update of each release that was recorded, was searched or has a known backport. */
+  private static final Map<String, Integer> NEWEST =
+      Stream.of(RECORDED.stream(), LISTED.stream(), KernelCommit.backports())
+          .flatMap(versions -> versions)
+          .filter(version -> !version.isEmpty())
+          .collect(
+              Collectors.toMap(
+                  version -> version.substring(0, version.lastIndexOf('.')),
+                  version -> Integer.valueOf(version.substring(version.lastIndexOf('.') + 1)),
+                  Math::max));
+
   private StableSeries() {}
 
-  /** 0 if the release has no recording. */
-  static int recordedUpdate(Release release) {
-    return update(release, RECORDED).orElse(0);
+  static boolean isRecorded(Release release) {
+    return update(release, RECORDED).isPresent();
+  }
+
+  /** The newest known update, which a plain release stands for; 0 if none is known. */
+  static int newestUpdate(Release release) {
+    return NEWEST.getOrDefault(release.release(), 0);
   }
 
   static int lastListedUpdate(Release release) {
     return update(release, LISTED).orElse(0);
   }
 
-  static List<String> gaps(Release release) {
-    return GAPS.getOrDefault(release, List.of());
-  }
-
   /** Whether an update of a release is one of these stable versions, or follows one. */
   static boolean reaches(Release release, int update, List<String> versions) {
     return update(release, versions).filter(first -> first <= update).isPresent();
-  }
-
-  /** Whether a plain release is emulated with the backport of a rule's commit. */
-  static boolean isInPlain(Release release, String rule, KernelCommit commit) {
-    return reaches(release, recordedUpdate(release), commit.stableVersions())
-        && (rule.equals(OUTSIDE_GAPS)
-            || gaps(release).stream().noneMatch(gap -> gap.equals(commit.hash())));
   }
 
   /** The third number of the version that belongs to a release. */

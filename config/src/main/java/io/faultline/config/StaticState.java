@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,7 +47,7 @@ final class StaticState {
   /** What to make of objects whose contents cannot be seen. */
   private final boolean hiddenAreEqual;
 
-  private final IdentityHashMap<Object, Object> matched = new IdentityHashMap<>();
+  private final Matches matched = new Matches();
   private final Deque<Pair> pending = new ArrayDeque<>();
 
   private StaticState(boolean hiddenAreEqual) {

@@ -8,7 +8,6 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +56,7 @@ public final class TracePaths {
 
   /** Writes each path that leads to the same place as one of {@code spellings} like that one. */
   public static Config spelledAs(Config located, List<String> spellings) {
-    Map<Path, String> byPlace = new HashMap<>();
+    Map<Path, String> byPlace = new LinkedHashMap<>();
     spellings.forEach(spelling -> byPlace.putIfAbsent(place(spelling), spelling));
     return replaced(located, (stated, value) -> byPlace.getOrDefault(place(stated), stated));
   }

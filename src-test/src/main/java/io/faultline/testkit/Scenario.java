@@ -262,7 +262,7 @@ public final class Scenario {
    * the key {@code order}.
    */
   public SteppedMachine start() {
-    return withClasses(() -> new SteppedMachine(loggingMachine(reader.read()).withEventHash()));
+    return withClasses(() -> new SteppedMachine(loggingMachine(read(reader)).withEventHash()));
   }
 
   /**
@@ -401,7 +401,7 @@ public final class Scenario {
     Objects.requireNonNull(property, "property");
     return withClasses(
         () -> {
-          try (Trials trials = new Trials(withFastDelivery(), reader.read(), property, cores)) {
+          try (Trials trials = new Trials(withFastDelivery(), read(reader), property, cores)) {
             return search.apply(trials);
           }
         });
@@ -419,7 +419,7 @@ public final class Scenario {
     Objects.requireNonNull(file, "file");
     return withClasses(
         () -> {
-          Machine machine = machine(reader.read()).directedBy(new Director() {});
+          Machine machine = machine(read(reader)).directedBy(new Director() {});
           StoryPage page = StoryPage.following(machine);
           String failure;
           try {
@@ -439,7 +439,7 @@ public final class Scenario {
   MachineReport run() {
     return withClasses(
         () -> {
-          Experiment experiment = reader.read();
+          Experiment experiment = read(reader);
           Machine machine =
               (reader.statesSchedule() ? machine(experiment) : loggingMachine(experiment))
                   .withEventHash();
@@ -461,7 +461,7 @@ public final class Scenario {
   String story(String failure) {
     return withClasses(
         () -> {
-          Experiment experiment = reader.read();
+          Experiment experiment = read(reader);
           if (experiment.interleaving() instanceof Interleaving.Parallel) {
             return failure;
           }
@@ -475,7 +475,7 @@ public final class Scenario {
   <T> T runAgain(Function<Machine, T> recorder) {
     return withClasses(
         () -> {
-          Experiment experiment = reader.read();
+          Experiment experiment = read(reader);
           if (experiment.interleaving() instanceof Interleaving.Parallel) {
             throw new RunAssert.NoValue(
                 "a run with interleaving = parallel has no events or observations");
@@ -485,6 +485,11 @@ public final class Scenario {
           machine.run();
           return recorded;
         });
+  }
+
+  /** A test is about an exact order of events, so its drives vary only if it says so. */
+  private static Experiment read(ExperimentReader stated) {
+    return stated.withConstantDrives().read();
   }
 
   private <T> T withClasses(Supplier<T> action) {

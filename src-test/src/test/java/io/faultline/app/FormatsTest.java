@@ -64,7 +64,7 @@ class FormatsTest {
           rows      ; validate RESOURCES/recordings-own/6.1/runs.csv --rows seq-r-2areas|pc5-swapoff --out OUT/rows.json
           seeds     ; validate RESOURCES/recordings-own/6.1/runs.csv --rows seq-r-2areas --seeds 2 --out OUT/seeds.json
           traces    ; validate RESOURCES/recordings/runs.csv --traces RESOURCES/recordings/traces --rows seq-r-hot|swapoff --out OUT/traces.json
-          sweep     ; sweep RELEASED/sweep.conf --out OUT
+          sweep     ; sweep RELEASED/sweep.conf --out OUT --fresh
           """)
   void whatWasWrittenIsReplacedByFilesThatHaveAllThatItHad(String folder, String command)
       throws IOException {

@@ -77,12 +77,11 @@ class GradedCommandsTest {
   }
 
   @Test
-  void compareAndValidateSayThatTheyEmulateDifferentUpdates() {
-    String[] note = {"rules.drives-take-free-clusters=true", "7.3.8", "kernel=7.3.11"};
+  void validateSaysWhenItsKernelIsNotThePlainVersion() {
     assertThat(Typed.typed("compare", TWO, "--seeds=2", "--vary", "kernel=6.12,7.3").err())
-        .contains(note);
-    assertThat(printed("validate src/test/resources/recordings/timed/mmap-writers-four"))
-        .contains(note);
+        .isEmpty();
+    assertThat(printed("validate src/test/resources/recordings/timed/zram-pressure --seeds 2"))
+        .contains("rules.drives-take-free-clusters=false", "7.3.11", "kernel=7.3.4");
   }
 
   @ParameterizedTest

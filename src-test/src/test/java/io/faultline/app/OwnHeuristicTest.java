@@ -213,7 +213,8 @@ class OwnHeuristicTest {
 
   private static String block(String kind) {
     try {
-      String page = Files.readString(PAGE, StandardCharsets.UTF_8);
+      String whole = Files.readString(PAGE, StandardCharsets.UTF_8);
+      String page = whole.substring(whole.indexOf("# Readahead heuristics\n"));
       var matcher = Pattern.compile("(?s)```" + kind + "[^\n]*\n(.*?)```").matcher(page);
       assertThat(matcher.find()).as("a block of " + kind + " in " + PAGE).isTrue();
       return matcher.group(1);

@@ -39,7 +39,8 @@ class ExperimentReaderTest {
     assertThat(small.machine().runQuantumNanos()).isEqualTo(20_000);
     assertThat(small.machine().cpu().timeSliceNanos()).isEqualTo(3_000_000);
     assertThat(small.machine().initialReadahead()).isEqualTo(InitialReadahead.BOOT);
-    assertThat(small.devices())
+    assertThat(small.device("d").spread()).isEqualTo(DeviceSpec.of(DeviceModel.NVME, 1).spread());
+    assertThat(List.of(withDevice("nvme")))
         .containsExactly(
             new DeviceSpec(
                 "d",
@@ -357,6 +358,10 @@ class ExperimentReaderTest {
   }
 
   private static DeviceSpec withDevice(String model) {
-    return ExperimentReader.text("it", SMALL).set("devices.d.model=" + model).read().device("d");
+    return ExperimentReader.text("it", SMALL)
+        .set("devices.d.model=" + model)
+        .withConstantDrives()
+        .read()
+        .device("d");
   }
 }

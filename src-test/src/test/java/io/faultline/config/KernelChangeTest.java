@@ -95,11 +95,9 @@ class KernelChangeTest {
   }
 
   @Test
-  void aBackportThatAPlainReleaseLeavesOutIsNotBlamed() {
-    KernelChange gap = only("6.12", "7.3", KernelRule.GENERATIONS_STOP_AT_GOAL);
-
-    assertThat(gap.commit().hash()).isNull();
-    assertThat(gap.summary()).contains("6.12.118", "State the exact version");
+  void aBackportOfAPlainReleaseIsNoChange() {
+    assertThat(KernelChange.between(Release.V6_12, Release.V7_3))
+        .noneMatch(change -> change.sets(KernelRule.GENERATIONS_STOP_AT_GOAL));
     assertThat(only("6.12.48", "7.3", KernelRule.GENERATIONS_STOP_AT_GOAL).heading())
         .startsWith("19999e479c2a");
   }

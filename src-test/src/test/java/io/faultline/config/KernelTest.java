@@ -203,8 +203,11 @@ class KernelTest {
         .hasMessageStartingWith("the kernel version is missing");
   }
 
-  private static void changesOnceIn(Release first, Function<Release, Boolean> rule) {
-    assertThat(Arrays.stream(Release.values()).map(rule))
+  private static void changesOnceIn(Release first, Function<Kernel, Boolean> rule) {
+    assertThat(
+            Arrays.stream(Release.values())
+                .map(each -> KernelVersion.named(each + ".0").kernel())
+                .map(rule))
         .containsExactlyElementsOf(
             IntStream.range(0, Release.values().length)
                 .mapToObj(index -> index >= first.ordinal())

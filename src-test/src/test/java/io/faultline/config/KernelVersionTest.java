@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KernelVersionTest {
@@ -65,42 +66,35 @@ class KernelVersionTest {
 
   @Test
   void anOlderUpdateIsNeededOnlyIfTheNewestHasOtherRules() {
-    assertThat(KernelVersion.named("7.3").olderUpdate()).contains("7.3.8");
     assertThat(KernelVersion.named("7.3.8").olderUpdate()).contains("7.3.8");
-    for (String version : List.of("7.3.11", "7.3.12", "7.3.0", "6.12", "6.1")) {
+    for (String version : List.of("7.3", "7.3.11", "7.3.12", "7.3.0", "6.12", "6.1")) {
       assertThat(KernelVersion.named(version).olderUpdate()).as(version).isEmpty();
     }
   }
 
   @Test
-  void aPlainReleaseSaysHowItsNewestUpdateDiffers() {
+  void aPlainReleaseSaysHowAnOlderUpdateDiffers() {
     KernelVersion plain = KernelVersion.named("7.3");
-    assertThat(plain.differenceFromNewest(false).orElseThrow())
-        .startsWith("7.3 is emulated as 7.3.8.")
-        .contains("rules.drives-take-free-clusters=true", "set kernel=7.3.11");
-    assertThat(plain.differenceFrom(KernelVersion.named("7.3.11+deb13-amd64"), "it").orElseThrow())
-        .startsWith("it is 7.3.11, which has rules.")
-        .endsWith("set kernel=7.3.11");
-    assertThat(plain.differenceFrom(KernelVersion.named("7.3.8+deb13-amd64"), "it")).isEmpty();
-    assertThat(KernelVersion.named("7.3.11").differenceFromNewest(true)).isEmpty();
-    assertThat(KernelVersion.named("6.1").differenceFromNewest(true).orElseThrow())
-        .contains("without some backports");
+    assertThat(plain.differenceFrom(KernelVersion.named("7.3.8+deb13-amd64"), "it").orElseThrow())
+        .startsWith("it is 7.3.8, which has rules.")
+        .contains("rules.drives-take-free-clusters=false")
+        .endsWith("set kernel=7.3.8");
+    assertThat(plain.differenceFrom(KernelVersion.named("7.3.11+deb13-amd64"), "it")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Release.class)
+  void aPlainReleaseIsItsNewestKnownUpdateWithAllBackports(Release plain) {
+    assertThat(kernel(plain.version().whole()).settingsOver(plain)).isEmpty();
+    assertThat(kernel(plain + ".999").settingsOver(plain)).isEmpty();
   }
 
   @Test
-  void aPlainReleaseSaysHowItDiffersFromItsStableKernel() {
-    assertThat(kernel("6.12.122").settingsOver(Release.V6_12))
-        .containsExactly("rules.mglru-stops-at-target=true");
-    assertThat(kernel("6.1.195").settingsOver(Release.V6_1))
-        .containsExactlyInAnyOrder(
-            "rules.mglru-cold-pages-skip-oldest=true", "rules.refused-charge-counts-max=true");
-    assertThat(kernel("7.3.8").settingsOver(Release.V7_3)).isEmpty();
+  void aPlainReleaseNamesItsUpdate() {
     assertThat(Release.V6_12.version().notes())
-        .singleElement()
-        .asString()
-        .contains("6.12.122", "19999e479c2a");
-    assertThat(Release.V6_12.version().caveats()).isEmpty();
-    assertThat(Release.V6_11.version().notes()).isEmpty();
+        .containsExactly(
+            "6.12 stands for the stable kernel 6.12.123; write 6.12.0 for the mainline release");
+    assertThat(Release.V6_6.version().whole()).isEqualTo("6.6.44");
   }
 
   @Test

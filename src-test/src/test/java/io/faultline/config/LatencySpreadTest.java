@@ -10,6 +10,7 @@ import io.faultline.device.LatencyDistribution;
 import io.faultline.device.ServiceTimeModel;
 import io.faultline.device.VaryingLatency;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
@@ -128,7 +129,11 @@ class LatencySpreadTest {
   @ParameterizedTest
   @CsvSource({"sd-card, 1", "null-blk, 1", "nvme, 0", "hard-disk, 0"})
   void aDriveThatStaysConstantGetsANote(String model, int notes) {
-    assertThat(ExperimentReader.preset("trap").set("devices.nvme0.model=" + model).notes())
+    assertThat(
+            ExperimentReader.preset("trap")
+                .set("devices.nvme0.spread=1")
+                .set("devices.nvme0.model=" + model)
+                .notes())
         .filteredOn(note -> note.contains("devices.nvme0.spread has no effect"))
         .hasSize(notes);
   }
@@ -143,15 +148,16 @@ class LatencySpreadTest {
 
   @ParameterizedTest
   @EnumSource(DeviceModel.class)
-  void everyModelAcceptsTheKeyAndPrintsItOnlyIfItIsUsed(DeviceModel model) {
-    Experiment constant = experiment("model = " + model.word());
+  void everyModelHasItsPublishedNoiseUnlessItIsConstant(DeviceModel model) {
+    Experiment constant = experiment("spread = 0, model = " + model.word());
     Experiment noisy = experiment("spread = 1, model = " + model.word());
 
-    assertThat(constant.render()).doesNotContain("spread", "percentiles");
-    assertThat(ExperimentReader.text("x", noisy.render()).read().devices())
-        .isEqualTo(noisy.devices());
-    assertThat(LatencySpread.ordinaryNoise(constant).orElse(constant)).isEqualTo(noisy);
-    assertThat(LatencySpread.ordinaryNoise(noisy)).isEmpty();
+    assertThat(experiment("model = " + model.word())).isEqualTo(noisy);
+    assertThat(constant.render()).doesNotContain("percentiles");
+    for (Experiment each : List.of(constant, noisy)) {
+      assertThat(ExperimentReader.text("x", each.render()).read().devices())
+          .isEqualTo(each.devices());
+    }
   }
 
   @ParameterizedTest

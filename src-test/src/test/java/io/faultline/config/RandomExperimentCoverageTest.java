@@ -32,10 +32,18 @@ class RandomExperimentCoverageTest {
   /**
    * The checksum only makes the reader refuse a changed trace. It has no effect on a run. A
    * schedule has to fit its run, so {@code RandomHoldsTest} draws it from the steps of these
-   * experiments. {@code RandomOverridesTest} adds the rules to them.
+   * experiments. {@code RandomOverridesTest} adds the rules to them. The last four only select
+   * values of other keys, which are drawn.
    */
   private static final Set<String> EXCEPTIONS =
-      Set.of("processes.NAME.sha256", "schedule", "rules");
+      Set.of(
+          "processes.NAME.sha256",
+          "schedule",
+          "rules",
+          "defaults-of",
+          "defaults-of = 0.6",
+          "defaults-of = 0.7",
+          "machine.cpu.model = auto");
 
   /** A type that is not listed here is taken for a list of values. */
   private static final Pattern OPEN_TYPE =

@@ -3,7 +3,6 @@ package io.faultline.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.sweep.SuiteReader;
-import io.faultline.config.sweep.Suites;
 import io.faultline.config.sweep.Workload;
 import java.util.List;
 import java.util.stream.Stream;

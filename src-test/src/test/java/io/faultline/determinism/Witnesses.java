@@ -9,6 +9,7 @@ import io.faultline.app.Baseline;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.Interleaving;
 import io.faultline.study.output.Json;
 import io.faultline.study.report.Summary;
@@ -157,7 +158,7 @@ public final class Witnesses {
   }
 
   private static Experiment experiment(String text) {
-    return ExperimentReader.text("witness", text).read();
+    return FormerDefaults.ofStored(ExperimentReader.text("witness", text)).read();
   }
 
   private static List<String> digests(List<String> experiments) throws InterruptedException {

@@ -258,7 +258,7 @@ class DriveErrorsTest {
         "push-out = false, objects.o { group = g, pages = 1 }, memory-reclaim.first { group = g, amount = 4KiB }\n"
             + RECLAIM
             + touch("a", "object = o, access = map", 0, 3);
-    assertThat(outcome("7.3", tmpfs)).startsWith("intact pswpin=0 pswpout=1 ");
+    assertThat(outcome("7.3.8", tmpfs)).startsWith("intact pswpin=0 pswpout=1 ");
     assertThat(outcome("6.12", tmpfs)).startsWith("intact pswpin=1 ");
   }
 

@@ -20,7 +20,6 @@ import io.faultline.study.report.Headline;
 import io.faultline.study.report.RunTables;
 import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.Summary;
-import io.faultline.study.runs.Plan;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.SingleRun;
 import java.util.ArrayList;
@@ -46,7 +45,6 @@ final class PrintedClaims {
     RIVALS,
     CONTROL_TIMES,
     SHARING_DIRECTION,
-    NOISE,
     CONTROL_FIGURES,
     SCATTERED,
     HOLES_FIRST,
@@ -99,7 +97,6 @@ final class PrintedClaims {
   /** Tests all claims about readahead, and returns their kinds. */
   List<Kind> ofReadahead() {
     sharing();
-    noise();
     collapse();
     scattered();
     crossTalk();
@@ -168,31 +165,6 @@ final class PrintedClaims {
       if (claim.group(2) != null) {
         tested.add(Kind.SHARING_DIRECTION);
       }
-    }
-  }
-
-  /**
-   * With the printed overrides, other seeds must show a smaller effect than the warning began with.
-   */
-  private void noise() {
-    for (MatchResult claim :
-        sentences("With --set (\\S+(?: --set \\S+)*), the mean factor falls from (\\S+)")) {
-      SharingSummary.Effect effect = effects.get(0);
-      if (!effect.metric().startsWith("tasks.")) {
-        continue;
-      }
-      double shared = 0;
-      double own = 0;
-      for (Experiment noisy :
-          Plan.seeded(
-              CheckedRun.read(text, claim.group(1).split(" --set ", -1)), 5000, FRESH_SEEDS)) {
-        shared += nanos(effect, emulate(noisy));
-        own += nanos(effect, emulate(noisy.withPrivateReadahead().orElseThrow()));
-      }
-      assertThat(effect.meanRatio() > 1 ? shared / own : own / shared)
-          .as(claim.group())
-          .isLessThan(Double.parseDouble(claim.group(2)));
-      tested.add(Kind.NOISE);
     }
   }
 

@@ -41,24 +41,6 @@ class RandomClaimsTest {
     assertThat(claims(493, 1)).containsKey(Kind.RIVALS);
   }
 
-  @Tag("integration")
-  @Test
-  void otherSeedsConfirmThatNoiseEndsALockStep() {
-    String text =
-        """
-        kernel = "7.3"
-        machine.cpus = 2
-        devices.d.model = nvme
-        swap.s { device = d, size = 64MiB }
-        objects { table.pages = 512, index.pages = 8192 }
-        processes.a.tasks.scan { object = table, access = map, pattern = sequential, start = 1ms }
-        processes.b.tasks.lookup { object = index, access = map, pattern = random, background = true }
-        """;
-    try (SpareRuntimes spares = new SpareRuntimes()) {
-      assertThat(new PrintedClaims(text, null, spares).ofReadahead()).contains(Kind.NOISE);
-    }
-  }
-
   @Tag("random")
   @Test
   void noControlRefutesAClaimAndEveryKindOfClaimOccurs() throws InterruptedException {
@@ -68,7 +50,7 @@ class RandomClaimsTest {
     System.out.println("Claims tested in " + seeds + " experiments: " + claims);
     if (seeds >= SEEDS) {
       // Generated tasks are rarely in lock step, so the warning has its own test.
-      assertThat(EnumSet.complementOf(EnumSet.of(Kind.NOISE)))
+      assertThat(EnumSet.allOf(Kind.class))
           .allSatisfy(
               kind ->
                   assertThat(claims.getOrDefault(kind, 0))

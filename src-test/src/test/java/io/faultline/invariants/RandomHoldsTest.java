@@ -13,6 +13,7 @@ import io.faultline.actors.memory.OutOfMemory;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.virtualtime.MachineFailure;
 import io.faultline.actors.virtualtime.SpareRuntimes;
+import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.Interleaving;
 import io.faultline.config.Schedule;
@@ -130,7 +131,13 @@ class RandomHoldsTest {
                 USERS_READAHEAD.get(random.nextInt(USERS_READAHEAD.size())).getName(),
                 List.of("global", "global", "process", "vma", "task").get(random.nextInt(5)),
                 random.nextBoolean() ? "slots" : "addresses");
-    return holdable(text + "\nreadahead = null\n" + readahead, "patches.proposed-readahead=false");
+    String whole = text + "\nreadahead = null\n" + readahead;
+    try {
+      return holdable(whole, "patches.proposed-readahead=false");
+    } catch (ConfigError refused) {
+      assertThat(refused).hasMessageContaining("cannot apply");
+      return holdable(whole + "\nreadahead.reach = kernel", "patches.proposed-readahead=false");
+    }
   }
 
   private void check(Experiment experiment, long seed) {

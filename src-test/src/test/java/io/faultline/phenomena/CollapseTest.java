@@ -32,7 +32,7 @@ public final class CollapseTest {
       """
       kernel = "6.12"
       machine { cpus = 4, memory = 256MiB }
-      devices.d.model = nvme
+      devices.d { model = nvme, spread = 0 }
       swap.s { device = d, size = 128MiB }
       readahead = cluster
       processes.p {
@@ -81,7 +81,7 @@ public final class CollapseTest {
         "machine.page-cluster=5",
         "readahead.algorithm=leap",
         "objects.o.pages=256 objects.o.populate=true scan.vma=null scan.object=o",
-        OWN + "Counting\""
+        OWN + "Ordinary\""
       })
   void aCollapsedTaskIsComparedWithWhatItGetsAlone(String setting) {
     MachineReport together = run(setting);
@@ -114,7 +114,7 @@ public final class CollapseTest {
   @Tag("integration")
   @Test
   void theReplayOfARealProgramDoesNotOverstateWhatItGetsAlone() {
-    ExperimentReader both = ExperimentReader.preset("two-programs");
+    ExperimentReader both = ExperimentReader.preset("two-programs").withConstantDrives();
     MachineReport shared = new Machine(both.read()).run();
     MachineReport apart = new Machine(both.set("readahead.scope=process").read()).run();
 
@@ -141,7 +141,7 @@ public final class CollapseTest {
                 .mapToObj(i -> "W 0x" + Long.toHexString(0x10000000L + 4096L * (i % 512)))
                 .toList());
     String setting =
-        "scan.pattern=random scan.pages=1 machine.cpus=16 groups.g.memory-max=1MiB processes.t.group=g processes.t.trace=\""
+        "scan.pattern=random scan.pages=1 machine.cpus=16 machine.cpu.model=guest groups.g.memory-max=1MiB processes.t.group=g processes.t.trace=\""
             + trace
             + "\"";
     Collapse together = traced(run(setting + " lookup.copies=12")).collapse();
@@ -227,6 +227,14 @@ public final class CollapseTest {
   void aHeuristicThatFailsOnlyInTheReplayDoesNotFailTheRun() {
     assertThat(run(OWN + "FailsAlone\"").virtualNanos())
         .isEqualTo(run("readahead=cluster").virtualNanos());
+  }
+
+  /** The kernel's rule. */
+  public static final class Ordinary implements ReadaheadHeuristic {
+    @Override
+    public int window(ReadaheadState state, long position, int pageCluster) {
+      return state.window(position, pageCluster);
+    }
   }
 
   /** The kernel's rule, as long as its static count has only the calls of one instance. */

@@ -153,7 +153,7 @@ class KernelGenerationsTest {
     assertThat(storesTwice("7.1").areas().get(0).used()).isEqualTo(2_048);
     // The pages that are not in memory, and those that the last scans have written ahead in a plug.
     assertThat(before).isBetween(1_024L, 1_280L);
-    assertThat(storesTwice("7.3").areas().get(0).used()).isBetween(1_024L, 1_280L);
+    assertThat(storesTwice("7.3.8").areas().get(0).used()).isBetween(1_024L, 1_280L);
   }
 
   /** Two ptes refer to each slot. */

@@ -40,7 +40,7 @@ class ZswapTest {
       kernel = "6.12"
       machine { cpus = 1, memory = 964MiB, lru = mglru }
       groups.g.memory-max = 64MiB
-      devices.d.model = nvme
+      devices.d { model = nvme, spread = 0 }
       swap.a { device = d, size = 512MiB }
       zswap { compressor = zstd, zpool = zsmalloc, max-pool-percent = 1, shrinker-enabled = true }
       processes.p {

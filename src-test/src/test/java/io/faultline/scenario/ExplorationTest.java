@@ -152,7 +152,7 @@ class ExplorationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p.a | schedule must be none, or holds such as p.a/swapin_readahead/3",
+        "p.a | schedule must be none, or holds such as v2:p.a/swapin_readahead/3",
         "p.a/do_swap_page/0 | counted from 1",
         "p.a/do_swap_pag | did you mean do_swap_page?",
         "p.c/do_swap_page | names the thread p.c, but the choices are p.a, p.b, kswapd",

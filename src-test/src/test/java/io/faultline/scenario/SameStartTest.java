@@ -76,7 +76,7 @@ class SameStartTest {
     Experiment unmarked = reader.set("schedule=\"" + holds + "\"").read();
     Experiment former = reader.set(FormerDefaults.SELECTED).set("order=names").read();
 
-    assertThat(marked).isEqualTo(reader.read().scheduled(marked.schedule()));
+    assertThat(marked).isEqualTo(reader.withConstantDrives().read().scheduled(marked.schedule()));
     assertThat(marked.order()).isEqualTo(Order.SEED);
     assertThat(unmarked).isEqualTo(former.scheduled(unmarked.schedule()));
     assertThat(ExperimentReader.text("two", unmarked.render()).read())

@@ -25,7 +25,7 @@ class ShmemPointsTest {
   private static final Scenario ONE_PAGE =
       Scenario.text(
           """
-          kernel = "7.3", machine.cpus = 2
+          kernel = "7.3.8", machine.cpus = 2
           devices.d.model = nvme
           swap.s { device = d, size = 4MiB }
           objects.o.pages = 1

@@ -37,7 +37,7 @@ public class StoryTest {
       Scenario.text(
               """
               order = names
-              kernel = "7.3", readahead = cluster, machine.initial-readahead = cold
+              kernel = "7.3.8", readahead = cluster, machine.initial-readahead = cold
               devices.d.model = nvme
               swap.s { device = d, size = 32MiB }
               processes.p {

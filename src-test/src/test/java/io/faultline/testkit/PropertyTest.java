@@ -95,7 +95,7 @@ class PropertyTest {
     assertThat(failure)
         .isExactlyInstanceOf(AssertionError.class)
         .hasMessageStartingWith(message(replayed).strip())
-        .hasMessageContaining("Shortest failing schedule: p.rnd/do_swap_page/1\n")
+        .hasMessageContaining("Shortest failing schedule: v2:p.rnd/read_swap_cache_async/3\n")
         .cause()
         .hasMessage(message(replayed));
   }
@@ -155,7 +155,7 @@ class PropertyTest {
 
   @Test
   void anExceptionOfAUsersClassIsReplayed() throws IOException {
-    Scenario throwing = READERS.decidedBy(Throwing.class);
+    Scenario throwing = READERS.set("kernel=7.3.8").decidedBy(Throwing.class);
     Throwable failure = catchThrowable(() -> throwing.explore(1, run -> {}));
 
     assertThat(failure).hasRootCauseMessage("too wide").hasMessageContaining("failing schedule");

@@ -90,7 +90,7 @@ class RandomSearchTest {
         .hasMessageContaining("The random search with seed 1 made")
         .hasMessageContaining("The shrunk schedule has 2, and needs each.");
     String schedule = scheduleIn(failure);
-    assertThat(schedule.split(" ", -1))
+    assertThat(schedule.replaceFirst("^v2:", "").split(" ", -1))
         .containsExactlyInAnyOrder("p.a/read_swap_cache_async/1", "p.b/read_swap_cache_async/1");
     assertThatThrownBy(() -> oneWindowAtATime(assertThatRun(large.withSchedule(schedule))))
         .hasMessageContaining("threads with an open window");
@@ -322,7 +322,7 @@ class RandomSearchTest {
           assertThat(late || (early && holds.size() == 4)).isFalse();
         };
 
-    assertThatThrownBy(() -> SCANS.exploreRandomly(4, 500, 2, fourOrALateOne))
+    assertThatThrownBy(() -> SCANS.set("order=names").exploreRandomly(4, 500, 2, fourOrALateOne))
         .hasMessageContaining("The last run failed with 4 holds. The shrunk schedule has 1,");
   }
 

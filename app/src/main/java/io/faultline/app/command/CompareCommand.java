@@ -216,7 +216,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
     ComparisonRequest request = request(several);
     ComparisonPlan plan = new ComparisonPlan(request);
-    plan.notes(isOneScreen()).forEach(choice::tell);
+    plan.notes().forEach(choice::tell);
     if (byWorkload) {
       plan.requireVariant();
     }
@@ -319,7 +319,6 @@ public final class CompareCommand implements Callable<Integer> {
           .map(Sizing::sentences)
           .orElse(List.of())
           .forEach(Progress.listener(commandLine.getErr())::tell);
-      result.warnings().forEach(Progress.listener(commandLine.getErr())::tell);
       result.idleSettings().forEach(Progress.listener(commandLine.getErr())::tell);
     }
     if (directory != null) {

@@ -285,7 +285,7 @@ final class Jobs {
               MetricsReduction.reading(
                   TASK_TIME.or(COMPARED::contains).or(ComparisonPage::needs), false));
       return new MachineRepeats(runner, MachineRepeats.STEPS)
-          .addedTo(new ComparisonResult(List.of(runs), 0, metrics).checkedWithNoise(runner));
+          .addedTo(new ComparisonResult(List.of(runs), 0, metrics));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the comparison was interrupted", e);

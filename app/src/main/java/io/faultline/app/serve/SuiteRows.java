@@ -2,8 +2,8 @@ package io.faultline.app.serve;
 
 import com.typesafe.config.ConfigFactory;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Suites;
 import io.faultline.config.sweep.SuiteReader;
-import io.faultline.config.sweep.Suites;
 import io.faultline.config.sweep.Workload;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValueType;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.InputName;
+import io.faultline.config.Suites;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.TracePaths;
 import io.faultline.config.TraceReader;
@@ -89,17 +90,6 @@ public final class SuiteReader {
    */
   public static Optional<ExperimentReader> row(String named) {
     return new SuiteReader(named, null, BundledFiles.current()).selected(named, named);
-  }
-
-  /** The names of the rows of a bundled suite, none of which is read. */
-  static List<String> rowNames(String suite) {
-    return parsed(suite, BundledFiles.current()).orElseThrow().getList(WORKLOADS).stream()
-        .map(
-            row ->
-                row instanceof ConfigObject object
-                    ? object.toConfig().getString(object.containsKey(NAME) ? NAME : EXPERIMENT)
-                    : String.valueOf(row.unwrapped()))
-        .toList();
   }
 
   /** The row that a resolved name selects, under the name that was written. */

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import io.faultline.config.BusyCpus;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ErrorList;
 import io.faultline.config.Experiment;
@@ -16,6 +17,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.InputName;
 import io.faultline.config.Interleaving;
 import io.faultline.config.KernelKeys;
+import io.faultline.config.Suites;
 import io.faultline.config.TracePaths;
 import io.faultline.config.hocon.BundledFiles;
 import io.faultline.config.hocon.HoconFile;
@@ -27,6 +29,7 @@ import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.hocon.TypingSlip;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,8 @@ public final class SweepReader {
   private static final String INTERLEAVINGS = "interleavings";
   private static final String METRICS = "metrics";
   private static final int MOST_VALUES = 100_000;
+
+  private static final int MOST_TRIED = 256;
 
   private final String source;
   private final @Nullable Path directory;
@@ -198,10 +203,12 @@ public final class SweepReader {
     List<String> settings = settings(source, root);
     List<Workload> workloads = workloads();
     List<SweepAxis> axes = new ArrayList<>();
-    List<SweepSpec.Member> members = members(workloads, settings);
+    List<SweepAxis> keys = leaves(source, withoutExperimentAxis(), AXES, true);
+    List<SweepSpec.Member> members = members(workloads, settings, keys);
     List<ExperimentReader> bases =
         members.isEmpty()
-            ? List.of(SuiteReader.set(base().withDefaults(bundled), settings))
+            ? List.of(
+                withOneCpuModel(SuiteReader.set(base().withDefaults(bundled), settings), keys))
             : members.stream().map(SweepSpec.Member::reader).toList();
     List<ExperimentReader> valid = valid(bases);
     Experiment experiment = valid.get(0).read();
@@ -211,7 +218,6 @@ public final class SweepReader {
               EXPERIMENT,
               workloads.stream().map(one -> ConfigUtil.quoteString(one.name())).toList()));
     }
-    List<SweepAxis> keys = leaves(source, withoutExperimentAxis(), AXES, true);
     axes.addAll(keys);
     boolean areOffsets = !members.isEmpty() && isCount(root.get(SEEDS));
     List<Long> seeds = seeds(valid.get(0), areOffsets ? 0 : experiment.seed());
@@ -242,6 +248,19 @@ public final class SweepReader {
     return spec;
   }
 
+  /** A long axis is a range, so its ends stand for it. */
+  private static ExperimentReader withOneCpuModel(ExperimentReader base, List<SweepAxis> axes) {
+    List<List<Map<String, String>>> variants = new ArrayList<>();
+    for (SweepAxis axis : axes) {
+      List<String> all = axis.values();
+      List<String> tried =
+          all.size() > MOST_TRIED ? List.of(all.get(0), all.get(all.size() - 1)) : all;
+      variants.add(
+          tried.stream().map(value -> Collections.singletonMap(axis.key(), value)).toList());
+    }
+    return BusyCpus.withOneModel(base, variants);
+  }
+
   private static boolean isCount(@Nullable ConfigValue seeds) {
     return !(seeds instanceof ConfigList || seeds instanceof ConfigObject);
   }
@@ -266,11 +285,12 @@ public final class SweepReader {
         : root;
   }
 
-  private List<SweepSpec.Member> members(List<Workload> workloads, List<String> settings) {
+  private List<SweepSpec.Member> members(
+      List<Workload> workloads, List<String> settings, List<SweepAxis> keys) {
     List<SweepSpec.Member> members = new ArrayList<>();
     for (Workload workload : workloads) {
       ExperimentReader stated = workload.reader().withDefaults(bundled);
-      ExperimentReader reader = SuiteReader.set(stated, settings);
+      ExperimentReader reader = withOneCpuModel(SuiteReader.set(stated, settings), keys);
       Experiment experiment = new Workload(workload.name(), stated).readWithOrWithout(reader);
       members.add(new SweepSpec.Member(reader, experiment.seed(), experiment.interleaving()));
     }

@@ -27,7 +27,7 @@ class AdviserTest {
   static final String SMALL =
       """
       kernel = "6.12", machine.memory = 4MiB, push-out = false
-      devices.d.model = sata-ssd
+      devices.d { model = sata-ssd, spread = 0 }
       swap.a { device = d, size = 8MiB }
       processes.p.vmas.v.pages = 1200
       processes.p.tasks.t { vma = v, passes = 2, think = 80us, burst = 16, pattern = random, write = true }

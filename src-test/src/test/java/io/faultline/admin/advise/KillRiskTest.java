@@ -273,7 +273,7 @@ class KillRiskTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6.15,", "6.16, 0", "7.3, 0", "7.4,"})
+  @CsvSource({"6.15,", "6.16, 0", "7.3.8, 0", "7.3,", "7.4,"})
   void newZswapComesWithoutReadaheadOnAKernelWithTheBug(String kernel, String pageCluster) {
     KillRisk guard = guard("kernel=\"" + kernel + "\"", "zswap.enabled=false");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.Release;
 import io.faultline.study.runs.Runner;
 import io.faultline.validation.record.Setting;
@@ -25,7 +26,7 @@ class RecordedGoalsTest {
   }
 
   private static Trials trials(String scenario) {
-    ExperimentReader reader = ExperimentReader.of(scenario);
+    ExperimentReader reader = FormerDefaults.ofStored(ExperimentReader.of(scenario));
     return new Trials(
         reader,
         new Runner(),
@@ -38,7 +39,8 @@ class RecordedGoalsTest {
         TimedRecording.read(
             VerificationTest.SCENARIOS.resolveSibling("responsive").resolve(scenario));
     Experiment wanted =
-        Setting.apply(ExperimentReader.of(scenario), String.join(", ", settings))
+        Setting.apply(
+                FormerDefaults.ofStored(ExperimentReader.of(scenario)), String.join(", ", settings))
             .set("order=names")
             .read();
     List<TimedRun> runs =

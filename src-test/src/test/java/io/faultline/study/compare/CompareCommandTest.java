@@ -23,7 +23,7 @@ class CompareCommandTest {
       kernel = "6.1"
       machine { cpus = 1, memory = 64MiB }
       groups { t { memory-max = 512KiB } }
-      devices { d { model = virtio-blk } }
+      devices { d { model = virtio-blk, spread = 0 } }
       swap { a { device = d, size = 4MiB } }
       processes {
         p1 { group = t, vmas { v { pages = 128 } }, tasks { seq { vma = v, pattern = sequential } } }

@@ -281,10 +281,10 @@ class CompareWorkloadsTest {
   }
 
   @Test
-  void aSuiteListsRowsOfOthersAndAFileOfThatPathComesFirst() throws IOException {
+  void aSuiteListsRowsOfOthersAndFilesOfTheSamePaths() throws IOException {
     Files.createDirectories(directory.resolve("standard/zswap"));
     Files.copy(directory.resolve("seq.conf"), directory.resolve("standard/zram"));
-    write("mine.conf", "workloads = [suite.conf/old, standard/zram, standard/zswap]");
+    write("mine.conf", "workloads = [suite.conf/old, ./standard/zram, standard/zswap]");
 
     assertThat(SuiteReader.read(directory + "/mine.conf").orElseThrow())
         .extracting(row -> row.reader().read().kernel().release())

@@ -150,14 +150,11 @@ class ComparedScreenTest {
             null);
     ComparisonResult result =
         new ComparisonResult(
-            List.of(new WorkloadRuns("w", List.of(side("a", 80, 10), broken))),
-            0,
-            List.of(),
-            List.of("Noise."));
+            List.of(new WorkloadRuns("w", List.of(side("a", 80, 10), broken))), 0, List.of());
 
     assertThat(screen(100, result))
         .startsWith("A process was killed in 1 of 2 runs with k=b.")
-        .contains("1 of 2 runs failed with k=b: livelock", "Noise.")
+        .contains("1 of 2 runs failed with k=b: livelock")
         .doesNotContain("backend");
   }
 

@@ -25,7 +25,7 @@ class ComparisonPageTest {
   @Test
   void bothSidesShowTheTrappedTaskAndOnlyTheSharedStateHasACulprit(@TempDir Path out)
       throws IOException {
-    compare("trap --vary readahead.scope=task,vma", out);
+    compare("trap --vary readahead.scope=task,global", out);
     String[] parts = Files.readString(out.resolve(ComparisonPage.FILE)).split("<h2>With ", -1);
 
     assertThat(parts).hasSize(3);
@@ -92,28 +92,5 @@ class ComparisonPageTest {
         .content()
         .contains(expected)
         .doesNotContain("swapped nothing in");
-  }
-
-  @Tag("integration")
-  @ParameterizedTest
-  @CsvSource({"--patched readahead.scope=task", "'--vary readahead.scope=vma,task'"})
-  void theNoteOnNoiseIsInTheHeader(String sides, @TempDir Path out) throws IOException {
-    Path lockstep =
-        Files.writeString(
-            out.resolve("lockstep.conf"),
-            """
-        kernel = "7.3"
-        machine.cpus = 2
-        devices.d.model = nvme
-        swap.s { device = d, size = 128MiB }
-        objects { table.pages = 1024, index.pages = 16384 }
-        processes.report.tasks.scan { object = table, access = map, pattern = sequential, start = 1ms }
-        processes.backend.tasks.lookup { object = index, access = map, pattern = random, background = true }
-        """);
-    Typed.typed("compare %s %s --seeds 4 --out %s".formatted(lockstep, sides, out).split(" ", -1));
-
-    assertThat(out.resolve(ComparisonPage.FILE))
-        .content()
-        .containsPattern("(?s)<header>.*spread=1.*</header>");
   }
 }

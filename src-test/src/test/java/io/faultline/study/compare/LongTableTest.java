@@ -35,7 +35,7 @@ class LongTableTest {
   }
 
   @Test
-  void aValueIsARowAndAnEarlierTableIsReplaced(@TempDir Path directory) throws IOException {
+  void aValueIsARowAndAnEarlierTableIsKeptAsABackup(@TempDir Path directory) throws IOException {
     write(directory, 1);
     write(directory, 2);
     List<String> lines = Files.readAllLines(directory.resolve(LongTable.FILE));
@@ -46,7 +46,7 @@ class LongTableTest {
     assertThat(lines.get(1))
         .startsWith("'=a,\"k=[1,2]\",7,slowest,ns,2,fifo,")
         .endsWith(",\"[1,2]\",");
-    assertThat(notes).isEmpty();
+    assertThat(notes).singleElement().asString().startsWith("kept the earlier results as ");
   }
 
   @Test

@@ -24,9 +24,9 @@ class LossCauseTest {
 
   private static final String SCAN =
       """
-      kernel = "7.3"
+      kernel = "7.3.8"
       machine.cpus = 8
-      devices.d.model = nvme
+      devices.d { model = nvme, spread = 0 }
       swap.s { device = d, size = 64MiB }
       processes.scan { vmas.v { pages = 256, populate = true }, tasks.t { vma = v, pattern = sequential } }
       """;

@@ -57,7 +57,6 @@ class PatchTableTest {
         List.of(),
         List.of("faultline", workloads[0].name()),
         "1",
-        List.of(),
         null);
   }
 

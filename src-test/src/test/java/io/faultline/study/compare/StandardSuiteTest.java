@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
-import io.faultline.config.sweep.Suites;
+import io.faultline.config.Suites;
 import io.faultline.study.grade.Rule;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -50,7 +50,7 @@ class HuntCommandTest {
 
     Path log = directory.resolve("search.jsonl");
     Files.writeString(
-        log, Files.readString(log).replaceFirst("\"results\":[0-9]+", "\"results\":1"));
+        log, Files.readString(log).replaceFirst("\"results\":[0-9]+", "\"results\":1000"));
     Typed ofAnotherModel = hunt("");
     assertThat(ofAnotherModel.out()).isEqualTo(whole.out());
     assertThat(ofAnotherModel.err()).contains("may differ").doesNotContain("starting again");

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HuntLogTest {
   /** These kernels allow neither workload, so nothing is emulated. */
-  private static final String OLD = "--good 4.14 --bad 4.19 --workloads 2 --refinements 0";
+  private static final String OLD = "--good 4.14 --bad 4.19.0 --workloads 2 --refinements 0";
 
   @TempDir private Path directory;
 

@@ -37,7 +37,7 @@ class KernelRangeTest {
   void aCommitThatTheGoodKernelHasAsABackportIsNotBlamed() {
     KernelRange range = new KernelRange(List.of(Release.V6_1, Release.V7_3), List.of(), Map.of());
 
-    assertThat(KernelChange.between(Release.V6_6, Release.V6_7))
+    assertThat(KernelChange.between(Release.V6_5, Release.V6_7))
         .anyMatch(range::mayBlame)
         .filteredOn(change -> change.sets(KernelRule.GENERATIONS_SPARE_REFAULTS))
         .hasSize(1)

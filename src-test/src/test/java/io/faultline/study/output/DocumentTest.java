@@ -61,7 +61,8 @@ class DocumentTest {
     Experiment idleCpus = ExperimentReader.of("sequential").set("machine.cpus=16").read();
     ExperimentReader nineTasks = ExperimentReader.of("mixed").set("processes.p2.copies=8");
     Experiment eightCpus = nineTasks.set("machine.cpus=8").read();
-    Experiment old = nineTasks.set("machine.cpus=9").set("kernel=\"5.8\"").read();
+    Experiment old =
+        nineTasks.set("machine.cpus=9").set("kernel=\"5.8\"").set("machine.cpu.model=guest").read();
     assertThat(CheckedReplays.evidence(List.of(idleCpus, eightCpus), 1).line())
         .isEqualTo("Evidence: assumed workload, 1 seed.");
     assertThat(CheckedReplays.evidence(List.of(eightCpus, old), 3).line())

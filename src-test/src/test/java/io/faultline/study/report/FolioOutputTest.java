@@ -73,7 +73,7 @@ class FolioOutputTest {
 
   @ParameterizedTest
   @CsvSource({
-    "5.8, file, 2",
+    "5.8.0, file, 2",
     "6.1, file, 0",
     "6.1, partition, 2",
     "6.12, file, 0",

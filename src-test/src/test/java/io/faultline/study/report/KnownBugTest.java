@@ -2,6 +2,8 @@ package io.faultline.study.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.KernelVersion;
 import io.faultline.invariants.CheckedRun;
 import io.faultline.study.runs.SingleRun;
@@ -24,7 +26,7 @@ public class KnownBugTest {
   /** A reader that leaves a part of each readahead window untouched. */
   public static final String WASTEFUL =
       """
-      kernel = "7.3"
+      kernel = "7.3.8"
       machine { cpus = 1, memory = 64MiB }
       groups.g.memory-max = 2MiB
       devices.d.model = nvme
@@ -37,7 +39,7 @@ public class KnownBugTest {
   /** A writer of more random data than its cgroup can hold. */
   public static final String RANDOM_WRITER =
       """
-      kernel = "7.3"
+      kernel = "7.3.8"
       machine { cpus = 1, memory = 64MiB, lru = mglru }
       groups.g.memory-max = 4MiB
       devices.d.model = nvme
@@ -54,12 +56,12 @@ public class KnownBugTest {
   }
 
   private static String recorded(String name) throws IOException {
-    return Files.readString(
-        Path.of("src/test/resources/recordings/timed", name, "experiment.conf"));
+    Path file = Path.of("src/test/resources/recordings/timed", name, "experiment.conf");
+    return FormerDefaults.ofStored(ExperimentReader.file(file)).stated();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kernel=\"6.16\"", "kernel=\"7.3\"", "machine.lru=mglru"})
+  @ValueSource(strings = {"kernel=\"6.16\"", "kernel=\"7.3.8\"", "machine.lru=mglru"})
   void aKillByUnusedReadaheadNamesTheCommitAndTheRemedy(String setting) {
     assertThat(String.join(" ", Findings.of(run(WASTEFUL, setting))))
         .contains("84798514db50", "no process is killed", "vm.page-cluster=0");
@@ -119,7 +121,7 @@ public class KnownBugTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kernel=\"6.1\"", "kernel=\"7.3\""})
+  @ValueSource(strings = {"kernel=\"6.1\"", "kernel=\"7.3.8\""})
   void aKillWithinOnePluggedRequestBlamesNoCommit(String kernel) throws IOException {
     Summary summary =
         run(

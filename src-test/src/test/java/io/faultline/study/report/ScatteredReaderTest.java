@@ -21,9 +21,9 @@ class ScatteredReaderTest {
   private static Summary run(String... settings) {
     String text =
         """
-        kernel = "7.3"
+        kernel = "7.3.8"
         machine { cpus = 4, memory = 32MiB }
-        devices.d.model = nvme
+        devices.d { model = nvme, spread = 0 }
         swap.s { device = d, size = 64MiB }
         used-swap { size = 25MiB, freed = 5MiB }
         order = [file]

@@ -39,7 +39,7 @@ class SharingStudyTest {
       """
       kernel = "7.3"
       machine.cpus = 8
-      devices.d.model = nvme
+      devices.d { model = nvme, spread = 0 }
       swap.s { device = d, size = 64MiB }
       objects { table.pages = 512, index.pages = 8192 }
       processes.a.tasks.scan { object = table, access = map, pattern = sequential, start = 1ms }
@@ -58,8 +58,6 @@ class SharingStudyTest {
       }
       """;
 
-  private static final String WARNING = "With --set devices.d.spread=1, the mean factor falls";
-
   private static Experiment read(String text) {
     return ExperimentReader.text("t", text).read();
   }
@@ -73,16 +71,11 @@ class SharingStudyTest {
   }
 
   @Test
-  void theCostComesBeforeTheWarningAndTheCause() {
+  void theCostComesBeforeTheCause() {
     assertThat(Headline.of(run(LOCK_STEP)).sentence())
         .startsWith("Sharing readahead state makes a.scan ")
         .containsSubsequence(
-            "times slower",
-            "mean of 3 seeds",
-            WARNING,
-            "b.lookup",
-            "per access",
-            "a.scan collapsed");
+            "times slower", "mean of 3 seeds", "b.lookup", "per access", "a.scan collapsed");
   }
 
   @Test
@@ -239,24 +232,5 @@ class SharingStudyTest {
                 .at("/control/tasks/0/confirmed")
                 .asBoolean())
         .isTrue();
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "--vary readahead.scope=global,task | true",
-        "--vary readahead.scope=task,global --format json | true",
-        "--patched patches.proposed-readahead=true --format markdown | true",
-        "--vary devices.d.spread=0,1 | false",
-        "--vary readahead.scope=global,task --set processes.b.tasks.lookup.copies=6 | false"
-      })
-  void compareWarnsOnlyIfTheDifferenceNeedsAConstantDrive(
-      String options, boolean warns, @TempDir Path directory) throws IOException {
-    Typed typed =
-        Typed.typed(
-            ("compare " + file(directory, LOCK_STEP) + " --seeds 3 " + options).split(" ", -1));
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out().contains(WARNING)).as(typed.out()).isEqualTo(warns);
   }
 }

@@ -56,7 +56,8 @@ class SpreadFitTest {
   @Test
   void neitherADeepQueueNorATailAloneIsFitted() throws IOException {
     assertThat(fitted(TOTAL, 32, DeviceModel.SATA_SSD))
-        .contains("spread = 1  # assumed", "read-percentiles is not fitted")
+        .contains("read-percentiles is not fitted")
+        .doesNotContain("percentiles =")
         .isEqualTo(fitted(TOTAL.replace("10.0", "95.0"), 1, DeviceModel.SATA_SSD));
   }
 

@@ -31,7 +31,7 @@ class LinuxSettingTest {
           """
           kernel = "6.8"
           machine { cpus = 1, memory = 100MiB }
-          devices.d.model = sata-ssd
+          devices.d { model = sata-ssd, spread = 0 }
           swap.a { device = d, size = 32MiB }
           zswap.enabled = true
           processes.p { vmas.v.pages = 10, tasks.t { vma = v, pattern = sequential } }

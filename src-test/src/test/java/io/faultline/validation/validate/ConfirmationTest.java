@@ -30,7 +30,7 @@ class ConfirmationTest {
       ExperimentReader.text(
           "thinker",
           """
-          kernel = "7.3"
+          kernel = "7.3.8"
           machine { cpus = 1, memory = 16MiB }
           groups.g {}
           push-out = false

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Release;
 import io.faultline.study.runs.Runner;
 import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
@@ -34,7 +35,11 @@ class RecordedTrapTest {
     Path directory = RECORDINGS.resolve("trap");
     List<TimedSetting> settings = TimedSetting.read(List.of(directory));
     assertThat(TimedRecording.read(directory).experiment().read().render())
-        .isEqualTo(trap().render());
+        .isEqualTo(
+            ExperimentReader.preset("trap")
+                .set("kernel=" + Release.V7_3.version().whole())
+                .read()
+                .render());
     double alone = recorded(settings.get(1).runs()).getMean();
 
     for (int i = 0; i < SETTINGS.size(); i++) {

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  */
 final class BudgetedStudy {
 
-  /** The rest of the budget is for starting up, and for the repeats of {@link NoiseWarnings}. */
+  /** The rest of the budget is for starting up. */
   private static final double USABLE = 0.9;
 
   /** A size is chosen so that this many rounds fit, unless the sides may be alike. */

@@ -1,6 +1,5 @@
 package io.faultline.study.compare;
 
-import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,15 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param workloads all have the same settings in the same order
  * @param baseline the index of the side that the others are compared with
  * @param metrics the names or patterns that were asked for; empty for the defaults of each view
- * @param warnings see {@link NoiseWarnings}
  * @param sizing null unless it was scaled or had a budget
  */
 public record ComparisonResult(
-    List<WorkloadRuns> workloads,
-    int baseline,
-    List<String> metrics,
-    List<String> warnings,
-    @Nullable Sizing sizing) {
+    List<WorkloadRuns> workloads, int baseline, List<String> metrics, @Nullable Sizing sizing) {
 
   /** The counters follow the time where a table has rows to spare. */
   static final List<String> COUNTERS = List.of(PatchTable.TIME, "pgmajfault", "pswpin", "pswpout");
@@ -31,14 +25,8 @@ public record ComparisonResult(
       List.of("capture.waitNanos", "capture.sequentialNanos", "capture.threadNanos");
 
   /** A result at the full size, with a fixed number of seeds. */
-  public ComparisonResult(
-      List<WorkloadRuns> workloads, int baseline, List<String> metrics, List<String> warnings) {
-    this(workloads, baseline, metrics, warnings, null);
-  }
-
-  /** A result that was not checked with noise. */
   public ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<String> metrics) {
-    this(workloads, baseline, metrics, List.of());
+    this(workloads, baseline, metrics, null);
   }
 
   /** The first workload, metric by metric. */
@@ -51,11 +39,7 @@ public record ComparisonResult(
     return Compared.of(workload, baseline, Metrics.selected(patterns(workload), workload.columns()))
         .headed(
             new ComparisonResult(
-                    List.of(workload),
-                    baseline,
-                    metrics,
-                    workloads.size() == 1 ? warnings : List.of(),
-                    workloads.size() == 1 ? sizing : null)
+                    List.of(workload), baseline, metrics, workloads.size() == 1 ? sizing : null)
                 .headline(),
             gradeLines(workload));
   }
@@ -75,12 +59,11 @@ public record ComparisonResult(
     return headline(ComparedHeadline.of(this, true));
   }
 
-  /** An answer, with the warnings that come before and after it. */
+  /** An answer, with the warnings before it and the notes after it. */
   List<String> headline(List<String> answer) {
     List<String> lines = new ArrayList<>();
     workloads.forEach(workload -> lines.addAll(workload.evidence().warnings()));
     lines.addAll(sizing == null ? answer : sizing.around(answer));
-    lines.addAll(warnings);
     lines.addAll(idleSettings());
     return lines;
   }
@@ -88,11 +71,6 @@ public record ComparisonResult(
   /** The notes of {@link IdleSettings}. */
   public List<String> idleSettings() {
     return IdleSettings.notes(baseFirst(), metrics);
-  }
-
-  /** This result with its warnings, which can take a few more runs. */
-  public ComparisonResult checkedWithNoise(Runner runner) throws InterruptedException {
-    return new NoiseWarnings(this, runner).checked();
   }
 
   /** The metrics that were asked for, or the usual ones. */
@@ -116,13 +94,7 @@ public record ComparisonResult(
     List<String> beside =
         metrics.isEmpty() && !counters ? COUNTERS.subList(1, COUNTERS.size()) : List.of();
     return PatchTable.of(
-        baseFirst(),
-        metrics.isEmpty() ? usual : metrics,
-        beside,
-        command,
-        emulatedBy,
-        warnings,
-        sizing);
+        baseFirst(), metrics.isEmpty() ? usual : metrics, beside, command, emulatedBy, sizing);
   }
 
   List<WorkloadRuns> baseFirst() {

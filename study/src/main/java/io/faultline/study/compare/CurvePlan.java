@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
+import io.faultline.config.BusyCpus;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.InputName;
@@ -450,6 +451,15 @@ public record CurvePlan(
       }
     }
     return combinations;
+  }
+
+  /** The experiment as all points have it; see {@link BusyCpus#withOneModel}. */
+  ExperimentReader withOneCpuModel(ExperimentReader base) {
+    return BusyCpus.withOneModel(
+        base,
+        List.of(
+            policies.stream().map(Policy::values).toList(),
+            points().stream().map(Axis.Point::values).toList()));
   }
 
   /** This with other answers where they were given. */

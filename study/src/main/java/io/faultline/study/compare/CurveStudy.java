@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.config.BusyCpus;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -48,7 +49,11 @@ public final class CurveStudy {
     Optional<CurvePlan> written = request.written();
     program = written.isEmpty() && request.x() == null ? request.program() : Optional.empty();
     CurvePlan usual = request.plan(written, program);
-    ExperimentReader base = request.inputs().reader(usual.experiment());
+    ExperimentReader stated = request.inputs().reader(usual.experiment());
+    ExperimentReader base = usual.withOneCpuModel(stated);
+    if (!base.equals(stated)) {
+      tell.accept(BusyCpus.NOTE);
+    }
     definition = usual.map() == null ? "" : base.flat();
     marked = usual.programs();
     List<Combination> combinations =

@@ -76,7 +76,7 @@ public final class MachineRepeats {
       }
       workloads.add(new WorkloadRuns(workload.name(), sides));
     }
-    return new ComparisonResult(workloads, result.baseline(), result.metrics(), result.warnings());
+    return new ComparisonResult(workloads, result.baseline(), result.metrics());
   }
 
   /** A comparison of CPUs has no repeat, because both sides would get the same ones. */

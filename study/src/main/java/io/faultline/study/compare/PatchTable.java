@@ -153,7 +153,6 @@ public record PatchTable(
       List<String> counters,
       List<String> command,
       String emulatedBy,
-      List<String> warnings,
       @Nullable Sizing sizing) {
     List<Map<String, String>> settings =
         workloads.get(0).sides().stream().map(WorkloadRuns.Side::settings).toList();
@@ -175,7 +174,7 @@ public record PatchTable(
             workloads.stream().flatMap(WorkloadRuns::experiments).toList(), seeds),
         rows(workloads, counters),
         workloads.stream().flatMap(workload -> WorkloadSetup.of(workload).stream()).toList(),
-        new ComparisonResult(workloads, 0, metrics, warnings, sizing).headline());
+        new ComparisonResult(workloads, 0, metrics, sizing).headline());
   }
 
   private static List<Row> rows(List<WorkloadRuns> workloads, List<String> metrics) {

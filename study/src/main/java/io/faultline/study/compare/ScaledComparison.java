@@ -85,17 +85,13 @@ public final class ScaledComparison {
         budgeted == null
             ? new ScaledStudy(question, runner).measure(scales, plan.sampling(), check())
             : budgeted.measure(scales.search(), mayGrow);
-    ComparisonResult result = result(answer.sides()).checkedWithNoise(runner);
+    ComparisonResult result = result(answer.sides());
     // The repeats are scaled too, so they would share the doubts.
     if (answer.sizing().doubts().isEmpty()) {
       result = new MachineRepeats(runner, stepsOfRepeats).addedTo(result);
     }
     return new ComparisonResult(
-        result.workloads(),
-        result.baseline(),
-        result.metrics(),
-        result.warnings(),
-        answer.sizing());
+        result.workloads(), result.baseline(), result.metrics(), answer.sizing());
   }
 
   private Sampling check() {

@@ -85,18 +85,6 @@ public record WorkloadRuns(String name, List<Side> sides) {
           experiment == null ? Set.of(Unrecorded.UNKNOWN) : Set.of());
     }
 
-    /** The same side with a further reason why its verdicts are not validated. */
-    public Side with(Unrecorded reason) {
-      return new Side(
-          settings,
-          experiment,
-          runs,
-          refusal,
-          Unrecorded.union(unrecorded, Set.of(reason)),
-          shareOfLevel,
-          repeats);
-    }
-
     Side with(MachineRepeats.Attached made) {
       return new Side(settings, experiment, runs, refusal, unrecorded, shareOfLevel, made);
     }

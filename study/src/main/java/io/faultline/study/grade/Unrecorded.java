@@ -62,7 +62,7 @@ public enum Unrecorded {
       "No kernel can run clairvoyant or a StatisticsActor, so this needs a ReadaheadHeuristic."),
   READAHEAD_WINDOW("A readahead policy with a page-cluster above 5 needs 'faultline record'."),
   READAHEAD_DRIVE(
-      "A readahead policy for several tasks needs a drive whose latency varies, such as nvme with devices.NAME.spread=1."),
+      "A readahead policy for several tasks needs a drive whose latency varies, such as nvme without spread = 0."),
   READAHEAD_SWAP(
       "A readahead policy with zram, several swap areas, large folios, pages of zeros or files needs 'faultline record'."),
   READAHEAD_WORKLOAD(
@@ -75,7 +75,6 @@ public enum Unrecorded {
       "Over 2 GiB of memory in use needs a measurement on a real machine, or a smaller workload."),
   SCALED("A scaled-down machine needs a repeat with --scale 1, and without lock-scale."),
   SURVIVORS("Means without the killed or failed runs need a workload that always completes."),
-  CONSTANT_DRIVE("An effect of constant latencies needs a repeat with devices.NAME.spread=1."),
   CAPTURED_RECLAIM("A capture of a machine that is short of memory needs a trial on that machine."),
   READ_HINT("MADV_RANDOM and MADV_SEQUENTIAL need 'faultline record'."),
   DAEMON("systemd-oomd, the kubelet and Senpai need a trial on a real machine."),
@@ -235,8 +234,7 @@ public enum Unrecorded {
               .anyMatch(TaskSpec::loopsOnPageout);
       case SCHEDULE -> !experiment.schedule().isEmpty();
       case SCALED -> experiment.machine().cpu().lockScale() > 1;
-      case UNFINISHED, PROPOSED_READAHEAD, CONTENDED_LOCK, SURVIVORS, CONSTANT_DRIVE, UNKNOWN ->
-          false;
+      case UNFINISHED, PROPOSED_READAHEAD, CONTENDED_LOCK, SURVIVORS, UNKNOWN -> false;
     };
   }
 

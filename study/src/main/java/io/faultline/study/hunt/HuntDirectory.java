@@ -52,6 +52,12 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
     }
   }
 
+  /** Whether the log of the whole search, which must exist, has the defaults of 0.6. */
+  boolean hasFormerDefaults() {
+    return SearchLog.read(path.resolve(SearchLog.NAME), settings, HuntLog.Entry.class)
+        .hasFormerDefaults();
+  }
+
   private static boolean isTaken(FileChannel lock) {
     try {
       return lock.tryLock() == null;

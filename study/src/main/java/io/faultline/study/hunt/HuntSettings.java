@@ -1,5 +1,6 @@
 package io.faultline.study.hunt;
 
+import io.faultline.config.FormerDefaults;
 import io.faultline.study.bisect.KernelChoice;
 import io.faultline.study.search.Search;
 import java.util.List;
@@ -23,5 +24,11 @@ record HuntSettings(
   HuntSettings {
     good = KernelChoice.retyped(good);
     bad = KernelChoice.retyped(bad);
+  }
+
+  /** These as the commands have them that repeat the runs of a log with the former defaults. */
+  HuntSettings withFormerDefaults() {
+    return new HuntSettings(
+        search, good, bad, FormerDefaults.selectedBefore(common), kinds, classes);
   }
 }

@@ -100,7 +100,12 @@ public final class HuntStudy {
     HuntLog log =
         runner.reusingRuntimes(
             () -> out == null ? inMemory(announce) : in(ResultDirectory.path(out), announce));
-    HuntReport report = new HuntReport(settings, range, log, classPath, out);
+    boolean former =
+        out != null
+            && new HuntDirectory(ResultDirectory.path(out), settings, listener).hasFormerDefaults();
+    HuntReport report =
+        new HuntReport(
+            former ? settings.withFormerDefaults() : settings, range, log, classPath, out);
     return new SearchStudy.Result(
         terminal -> terminal.render(report.document()), report::files, directory, log.anyRan());
   }

@@ -175,14 +175,10 @@ record KernelRange(List<Kernel> kernels, List<String> common, Map<String, String
     return kernels.get(kernels.size() - 1);
   }
 
-  /**
-   * A gap in the emulation is no change of Linux. A backport that only the releases in between lack
-   * is no regression either.
-   */
+  /** A backport that only the releases in between lack is no regression. */
   boolean mayBlame(KernelChange change) {
     return switch (change.kind()) {
       case ORDINARY -> change.reverts() || !isBackportedToGood(change);
-      case EMULATION_GAP -> false;
       case MISSING_BACKPORT ->
           change.edits().stream().allMatch(edit -> edit.rule().in(bad()).equals(edit.value()))
               && !isMergedInBad(change);

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.config.BuildSpec;
+import io.faultline.config.BusyCpus;
 import io.faultline.config.CpuModel;
 import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.config.TaskSpec;
 import io.faultline.study.output.Block.Sentences;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public record Evidence(
   public static final Evidence UNKNOWN = without(Source.UNKNOWN, null);
 
   private static final int MOST_NAMED = 2;
-  public static final int RECORDED_CPUS = 8;
+  public static final int RECORDED_CPUS = BusyCpus.RECORDED;
 
   /**
    * Where the accesses come from. A trace is measured. A pattern is assumed, even in a snapshot.
@@ -100,7 +100,7 @@ public record Evidence(
     return new Evidence(
         source(experiment),
         1,
-        Math.min(experiment.machine().cpus(), concurrentTasks(experiment)) > RECORDED_CPUS,
+        BusyCpus.areMany(experiment),
         kernel.base().isRecorded() ? List.of() : List.of(kernel.base().release()),
         List.of(experiment.machine().cpu().model().kind().word()),
         false,
@@ -256,22 +256,5 @@ public record Evidence(
     return traces == experiment.processes().size() && experiment.builds().isEmpty()
         ? Source.MEASURED
         : Source.PARTLY_MEASURED;
-  }
-
-  /** A task that starts after another one takes its place. Kernel threads are not counted. */
-  private static long concurrentTasks(Experiment experiment) {
-    List<TaskSpec> tasks =
-        experiment.processes().stream()
-            .flatMap(process -> process.tasks().stream())
-            .filter(task -> task.openEnded() || task.accesses() > 0)
-            .toList();
-
-    long awaited = tasks.stream().flatMap(task -> task.life().after().stream()).distinct().count();
-    return tasks.size()
-        - awaited
-        + experiment.swapoffs().size()
-        + experiment.builds().stream()
-            .mapToLong(build -> Math.min(build.jobs(), build.units()))
-            .sum();
   }
 }

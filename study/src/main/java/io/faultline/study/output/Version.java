@@ -9,7 +9,7 @@ public final class Version {
    * Goes up when an experiment has other results than it had in the last release. Who goes on with
    * a sweep or a search that was begun under another number is told so.
    */
-  public static final int RESULTS = 8;
+  public static final int RESULTS = 9;
 
   private Version() {}
 

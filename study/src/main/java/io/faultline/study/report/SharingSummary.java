@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param seeds the pairs of a run and its control
  * @param effects the most important first; empty without a control
  * @param obstacle why there is no verdict; null if nothing prevented one
- * @param noise the check of the first effect; null if none was made
  * @param userClass whether the heuristic is a user's, which may keep further state
  */
 public record SharingSummary(
@@ -28,7 +27,6 @@ public record SharingSummary(
     @Measured(COUNT) int seeds,
     List<Effect> effects,
     @Nullable Obstacle obstacle,
-    @Nullable NoiseCheck noise,
     @JsonIgnore boolean userClass,
     @JsonIgnore Commands commands) {
 

@@ -34,9 +34,6 @@ record SharingText(SharingSummary sharing, Summary run) {
     Effect first = effects.get(0);
     List<String> sentences = sentences(effects.stream().limit(MOST_SENTENCES).toList());
     lines.add(sentences.get(0));
-    if (sharing.noise() != null) {
-      sharing.noise().warning("This effect").ifPresent(lines::add);
-    }
     lines.addAll(sentences.subList(1, sentences.size()));
     int more = effects.stream().skip(MOST_SENTENCES).mapToInt(each -> each.members().size()).sum();
     if (more > 0) {

@@ -8,8 +8,6 @@ import io.faultline.config.Footprint;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.UserClasses;
-import io.faultline.study.report.ControlSummary;
-import io.faultline.study.report.NoiseCheck;
 import io.faultline.study.report.Sharers;
 import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.SharingSummary.Effect;
@@ -20,7 +18,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +123,6 @@ final class SharingStudy {
         shared.size(),
         effects,
         obstacle,
-        obstacle == null ? noise(effects.get(0)).orElse(null) : null,
         UserClasses.isName(experiment.readahead().algorithm()),
         commands);
   }
@@ -200,26 +196,5 @@ final class SharingStudy {
 
   private static List<Sharers.Time> column(List<List<Sharers.Time>> bySeed, int index) {
     return bySeed.stream().map(times -> times.get(index)).toList();
-  }
-
-  /**
-   * A run that can afford only one seed is checked only after a collapse, which noise often ends.
-   */
-  private Optional<NoiseCheck> noise(Effect effect) {
-    boolean small = work <= SMALL;
-    if (!effect.verdict().hasDirection()
-        || isLarge()
-        || (!small && ControlSummary.askedForBy(run).isEmpty())) {
-      return Optional.empty();
-    }
-    List<Sharers> who =
-        sharers.stream().filter(each -> each.members().equals(effect.members())).toList();
-    ToDoubleFunction<Experiment> nanos = each -> times(who, emulate.apply(each)).get(0).nanos();
-    return NoiseCheck.of(
-        experiment,
-        experiment.withPrivateReadahead().orElseThrow(),
-        effect.meanRatio(),
-        small ? NoiseCheck.SEEDS : 2,
-        (with, without) -> nanos.applyAsDouble(with) / nanos.applyAsDouble(without));
   }
 }

@@ -3,6 +3,7 @@ package io.faultline.study.search;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.study.compare.Combination;
 import io.faultline.study.compare.Patch;
@@ -38,6 +39,11 @@ public record Contenders(
         throw new ConfigError(setting + ": the search chooses the seeds; use --seed to vary it");
       }
     }
+  }
+
+  /** The sides of a search that a release with the {@link FormerDefaults} has stored. */
+  Contenders withFormerDefaults() {
+    return new Contenders(FormerDefaults.selectedBefore(common), base, patched);
   }
 
   /** The keys that the user sets on either side. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The source of a JUnit test that reproduces a finding with the test kit. The user's text appears
@@ -88,10 +89,17 @@ record ScenarioSource(Contenders sides, Criterion criterion, Finding finding) {
         harm.word(),
         harm.testClass(),
         finding.shrunk().workload().text().indent(6).replaceAll("(?m)^ +$", ""),
-        settings(sides.common()),
+        settings(Stream.concat(spreads(), sides.common().stream()).toList()),
         settings(Contenders.assignments(sides.base())),
         settings(Contenders.assignments(sides.patched())),
         method(harm, finding.shrunk()).indent(2));
+  }
+
+  /** The variation that the drives had in the search, because those of a test are constant. */
+  private Stream<String> spreads() {
+    return sides.experiments(finding.shrunk().workload()).get(0).devices().stream()
+        .filter(device -> device.spread().multiple() == 1)
+        .map(device -> "devices." + device.name() + ".spread=1");
   }
 
   private String method(Harm harm, Duel duel) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.config.ConfigError;
+import io.faultline.config.FormerDefaults;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Json;
 import io.faultline.study.output.Replacement;
@@ -241,6 +242,11 @@ public final class SearchLog<E extends SearchLog.Numbered> {
         ? Optional.empty()
         : Optional.of(
             "this search was started by another build of Faultline, whose results may differ");
+  }
+
+  /** Whether its runs had the {@link FormerDefaults}, so that what repeats them must say so. */
+  public boolean hasFormerDefaults() {
+    return FormerDefaults.applyTo(header.path(RESULTS).asInt());
   }
 
   /** Whether this build started the log, and so may add to it. */

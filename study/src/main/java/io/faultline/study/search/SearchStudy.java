@@ -91,7 +91,7 @@ public final class SearchStudy {
     log.flatMap(SearchLog::howToRepeat).ifPresent(listener::tell);
     return new Result(
         terminal -> terminal.wrap(SearchTables.render(settings, tried, terminal)),
-        () -> SearchTables.experiments(tried),
+        () -> SearchTables.experiments(tried, isFormer(log)),
         directory,
         tried.stream().anyMatch(entry -> entry.failure() == null));
   }
@@ -135,7 +135,9 @@ public final class SearchStudy {
       findings = runner.reusingRuntimes(search::findings);
     }
     log.flatMap(SearchLog::howToRepeat).ifPresent(listener::tell);
-    Reproducer reproducer = new Reproducer(sides, criterion, classPath, out);
+    Reproducer reproducer =
+        new Reproducer(
+            isFormer(log) ? sides.withFormerDefaults() : sides, criterion, classPath, out);
     LossReport report =
         new LossReport(settings, criterion, search.explored(), findings, reproducer);
     return new Result(
@@ -143,6 +145,10 @@ public final class SearchStudy {
         () -> reproducer.files(findings),
         directory,
         search.explored().stream().anyMatch(duel -> duel.base().get(0).completed()));
+  }
+
+  private static boolean isFormer(Optional<? extends SearchLog<?>> log) {
+    return log.isPresent() && log.get().hasFormerDefaults();
   }
 
   private interface Attempt {

@@ -1,5 +1,6 @@
 package io.faultline.study.search;
 
+import io.faultline.config.FormerDefaults;
 import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.Terminal;
@@ -72,11 +73,16 @@ final class SearchTables {
     return ChangeText.speedup(globalSlower ? 1 / entry.globalToVma() : entry.globalToVma());
   }
 
-  /** The best workloads as experiments, by file name. */
-  static Map<String, String> experiments(List<Search.Entry> tried) {
+  /**
+   * The best workloads as experiments, by file name.
+   *
+   * @param former whether they were run with the {@link FormerDefaults}
+   */
+  static Map<String, String> experiments(List<Search.Entry> tried, boolean former) {
     Map<String, String> files = new LinkedHashMap<>();
     addBest(files, tried, true);
     addBest(files, tried, false);
+    files.replaceAll((name, text) -> former ? text + FormerDefaults.SELECTED + "\n" : text);
     return files;
   }
 

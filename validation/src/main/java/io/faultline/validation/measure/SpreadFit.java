@@ -1,6 +1,5 @@
 package io.faultline.validation.measure;
 
-import io.faultline.config.DeviceSpec;
 import io.faultline.config.Percentiles;
 import io.faultline.device.DeviceModel;
 import java.util.ArrayList;
@@ -22,11 +21,9 @@ public final class SpreadFit {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
-    boolean fitted = false;
     for (boolean write : List.of(false, true)) {
       String key = write ? "write-percentiles" : "read-percentiles";
       Optional<FioJob> job = source(jobs, write);
-      fitted |= job.isPresent();
       lines.add(
           job.isEmpty()
               ? "# "
@@ -35,11 +32,6 @@ public final class SpreadFit {
               : "%s = \"%s\"  # fitted: microseconds in %s"
                   .formatted(
                       key, Percentiles.text(job.get().latencies().of(write)), job.get().name()));
-    }
-    if (fitted) {
-      lines.add(0, "spread = 1  # the latency varies as the percentiles say");
-    } else if (DeviceSpec.of(model, 1).spread().varies()) {
-      lines.add(0, "spread = 1  # assumed: the latency varies as published for this kind of drive");
     }
     return lines;
   }

@@ -112,7 +112,8 @@ public final class Recorder {
         Release packaged = GuestKernel.packagedFor(version);
         String named = packaged.release();
         Optional<String> update = wanted.version().olderUpdate();
-        if (kernel != null && version == usual) {
+        boolean given = kernel != null && version == usual;
+        if (kernel != null && given) {
           named = kernel;
           update = Optional.empty();
         } else if (packaged != version) {
@@ -122,6 +123,10 @@ public final class Recorder {
         GuestKernel guest = kernels.get(update.orElse(named));
         if (guest == null) {
           guest = GuestKernel.prepare(scripts, update, named);
+          if (!given && update.isEmpty() && wanted.version().differsFrom(guest.version())) {
+            // The cache or the first suite has an older update than the one that is emulated.
+            guest = GuestKernel.prepare(scripts, Optional.of(wanted.version().whole()), named);
+          }
           kernels.put(update.orElse(named), guest);
         }
         if (guest.version().release() == version && !wanted.version().accepts(guest.version())) {
@@ -215,8 +220,7 @@ public final class Recorder {
       return Optional.of(
           "Debian has no package of Linux %s; record your own build with --kernel"
               .formatted(release));
-    } else if (!experiment.kernel().version().accepts(release.version())
-        && !experiment.kernel().version().accepts(release.version().newestUpdate())) {
+    } else if (!experiment.kernel().version().accepts(release.version())) {
       return Optional.of(
           "record would boot Debian's update of Linux %s instead of %s; record your own build with --kernel"
               .formatted(release, experiment.kernel().release()));

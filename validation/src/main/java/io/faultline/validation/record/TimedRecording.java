@@ -149,7 +149,7 @@ public record TimedRecording(
         List.of("model", "slowdown", "line-transfer", "shootdown", "interrupt", "lock-scale")) {
       keys = keys.withoutPath("machine.cpu." + key);
     }
-    return stated.replaced(keys, List.of(), List.of());
+    return stated.replaced(keys, List.of(), List.of()).set("machine.cpu.model=guest");
   }
 
   /** The drives of earlier recorders did not save up unused requests. */

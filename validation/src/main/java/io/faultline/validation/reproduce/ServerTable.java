@@ -104,7 +104,7 @@ record ServerTable(String name, String description, Role role, int divisor, List
               "processes.p.vmas.v.populate=true",
               "processes.p.tasks.t.accesses=0",
               "processes.p.tasks.t.give-back=pageout");
-      default -> run.with("kernel=\"" + row + "\"");
+      default -> run.with("kernel=\"" + row + ".0\""); // The tables are of mainline kernels.
     };
   }
 

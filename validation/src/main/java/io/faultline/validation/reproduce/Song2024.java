@@ -67,7 +67,7 @@ final class Song2024 implements Reproduction {
     Run run =
         Run.of(PRESET)
             .with(
-                "kernel=\"" + (side.equals("before") ? "6.12" : "6.14") + "\"",
+                "kernel=\"" + (side.equals("before") ? "6.12.117" : "6.14") + "\"",
                 "builds.make.jobs=" + row.get("jobs"),
                 "groups.g.memory-max="
                     + Integer.parseInt(row.get("cgroup MiB")) / PRESET_DIVISOR

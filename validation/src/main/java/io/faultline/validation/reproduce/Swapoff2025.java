@@ -43,7 +43,7 @@ public final class Swapoff2025 implements Reproduction {
               Double.parseDouble(row.get("reads")),
               Role.PREDICTED,
               RUN.with(
-                  "kernel=\"" + row.get("kernel") + "\"",
+                  "kernel=\"" + row.get("kernel").replace("7.3", "7.3.8") + "\"", // as recorded
                   "swapoff.s.variant=" + (fixed ? "lookup-correct" : "kernel"),
                   "machine.vma-ra-enabled=" + readahead.equals("vma"),
                   "machine.page-cluster=" + row.get("page_cluster")),

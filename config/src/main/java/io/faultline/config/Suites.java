@@ -1,5 +1,6 @@
-package io.faultline.config.sweep;
+package io.faultline.config;
 
+import com.typesafe.config.ConfigObject;
 import io.faultline.config.hocon.BundledFiles;
 import java.io.File;
 import java.util.List;
@@ -25,9 +26,7 @@ public final class Suites {
   /** Whether {@code SUITE/NAME} is a row of a bundled suite. */
   public static boolean hasRow(String typed) {
     String[] parts = typed.split("/", 2);
-    return parts.length == 2
-        && isBundled(parts[0])
-        && SuiteReader.rowNames(parts[0]).contains(parts[1]);
+    return parts.length == 2 && isBundled(parts[0]) && rowNames(parts[0]).contains(parts[1]);
   }
 
   /** Whether an argument means the bundled captures, or one of them. */
@@ -46,7 +45,23 @@ public final class Suites {
     return BundledFiles.resource(path(name));
   }
 
-  static String path(String name) {
+  /** The names of the rows of a bundled suite, none of which is read. */
+  private static List<String> rowNames(String suite) {
+    return ExperimentReader.parseText("suite " + suite, text(suite), BundledFiles.current())
+        .getList("workloads")
+        .stream()
+        .map(
+            row ->
+                row instanceof ConfigObject object
+                    ? object
+                        .toConfig()
+                        .getString(object.containsKey("name") ? "name" : "experiment")
+                    : String.valueOf(row.unwrapped()))
+        .toList();
+  }
+
+  /** Where a suite is among the bundled files. */
+  public static String path(String name) {
     return "suites/" + name + ".conf";
   }
 }
