@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Loads a user's classes a second time, so that the copies have static fields of their own. */
 final class ClassCopies extends ClassLoader {
@@ -45,6 +46,12 @@ final class ClassCopies extends ClassLoader {
   /** The copies so far. The list grows as more are loaded. */
   List<Class<?>> defined() {
     return defined;
+  }
+
+  /** The inherited method would leave a jar in the JVM's cache, where it outlives an edit. */
+  @Override
+  public @Nullable InputStream getResourceAsStream(String name) {
+    return getParent().getResourceAsStream(name);
   }
 
   @Override

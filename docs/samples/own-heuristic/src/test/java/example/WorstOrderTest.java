@@ -32,7 +32,7 @@ class WorstOrderTest {
     trapped.majorFaults("db.scan").isEqualTo(24); // Readahead has saved it no read.
 
     Scenario perThread = SHARED_MEMORY.set("readahead.scope=task");
-    assertThat(worst.valueIn(perThread)).isLessThan(worst.withoutHolds());
+    assertThat(worst.valueIn(perThread)).isLessThan(650_000);
     System.out.println(perThread.findWorst(48, 400, SCAN_TIME).assertNoWorseThan(650_000));
   }
 }

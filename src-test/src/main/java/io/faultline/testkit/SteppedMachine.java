@@ -427,8 +427,13 @@ public final class SteppedMachine implements AutoCloseable {
   public Path saveDiagram(Path file) {
     MachineReport report = lockstep.report();
     String violations = report == null ? "" : RunAssert.violations(report);
-    page.save(
-        Objects.requireNonNull(file, "file"), violations + lastFailure, OptionalLong.of(now()));
+    var paused = lockstep.pausedAt();
+    String failure = violations + lastFailure;
+    String why =
+        failure.isEmpty() && paused != null
+            ? paused.name() + " is before " + paused.at() + "."
+            : failure;
+    page.save(Objects.requireNonNull(file, "file"), why, OptionalLong.of(now()));
     return file;
   }
 

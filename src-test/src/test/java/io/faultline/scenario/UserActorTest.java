@@ -424,6 +424,7 @@ class UserActorTest {
   private static List<String> hashes(ActorTestKit kit) {
     Scenario two =
         READER
+            .set("order=names")
             .set("machine.page-cluster=0")
             .set("processes.p.tasks.t={ copies = 2, split = true, accesses = 1 }");
     TestProbe<Request> drive = kit.createTestProbe();

@@ -155,7 +155,7 @@ class PropertyTest {
 
   @Test
   void anExceptionOfAUsersClassIsReplayed() throws IOException {
-    Scenario throwing = READERS.set("kernel=7.3.8").decidedBy(Throwing.class);
+    Scenario throwing = READERS.set("kernel=7.3.8").set("order=names").decidedBy(Throwing.class);
     Throwable failure = catchThrowable(() -> throwing.explore(1, run -> {}));
 
     assertThat(failure).hasRootCauseMessage("too wide").hasMessageContaining("failing schedule");

@@ -222,7 +222,7 @@ class WorstSearchTest {
 
   @Test
   void holdsAreAddedToThoseOfTheScenario() {
-    WorstCase worst = READERS.withSchedule("p.seq/do_swap_page/2").findWorst(2, 40, TIME);
+    WorstCase worst = READERS.withSchedule("v2:p.seq/do_swap_page/2").findWorst(2, 40, TIME);
     assertThat(worst.schedule()).startsWith("v2:p.seq/do_swap_page/2");
   }
 

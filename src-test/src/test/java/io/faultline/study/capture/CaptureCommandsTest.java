@@ -103,7 +103,8 @@ class CaptureCommandsTest {
             "Best change",
             "Tentative: real kernels",
             "swapoff reads",
-            "try.sh and undo.sh",
+            "try.sh",
+            "undo.sh",
             "perl (2 threads)");
   }
 

@@ -112,7 +112,6 @@ class MapFindingsTest {
             """));
   }
 
-  @Tag("system")
   @ParameterizedTest
   @MethodSource("maps")
   void aCellHasTheCauseThatRunReportsForItsTypicalSeed(String preset, String xy, String axes)

@@ -25,7 +25,7 @@ class ScalesTest {
   private static final String SMALL =
       """
       groups.g.memory-max = 8MiB
-      devices.d.model = nvme
+      devices.d { model = nvme, spread = 0 }
       swap.a { device = d, size = 64MiB }
       processes.p { group = g, vmas.v.pages = 4096, tasks.t { vma = v, pattern = sequential } }
       """;

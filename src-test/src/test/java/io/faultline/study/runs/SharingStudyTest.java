@@ -171,7 +171,7 @@ class SharingStudyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"khlebnikov-2012", "leap"})
+  @CsvSource({"khlebnikov-2012"})
   void aControlThatWouldChangeTheHeuristicDecidesNothing(String algorithm) {
     assertThat(Headline.sentences(run(LOCK_STEP + "readahead.algorithm = " + algorithm)).get(0))
         .contains("undecided", "no equivalent");

@@ -177,15 +177,15 @@ class RecordCommandTest {
     script("apt-get", "exit 1");
     script("apt-cache", "exit 1");
     script("qemu-system-x86_64", "exit 1");
-    cached("7.3", "7.3.11");
+    cached("7.3", "7.3.8");
 
     assertThat(exitCode(start())).isEqualTo(1);
-    assertThat(errors()).contains("guest for 7.3.11", "the recorded kernel is 7.3.11, which has");
+    assertThat(errors()).contains("guest for 7.3.8", "the recorded kernel is 7.3.8, which has");
 
-    cached("7.3.8", "7.3.8");
+    cached("7.3.11", "7.3.11");
 
     assertThat(exitCode(start())).isEqualTo(1);
-    assertThat(errors()).contains("guest for 7.3.8").doesNotContain("7.3.11");
+    assertThat(errors()).contains("guest for 7.3.11").doesNotContain("the recorded kernel is");
   }
 
   private void cached(String name, String release) throws IOException {

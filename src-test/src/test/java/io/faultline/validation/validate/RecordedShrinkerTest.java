@@ -7,6 +7,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FormerDefaults;
 import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
@@ -36,7 +37,8 @@ class RecordedShrinkerTest {
         memory-reclaim.r { group = g, amount = 512KiB }
         processes.p { vmas.v.pages = 1, tasks.t { vma = v, pattern = sequential, sleep = 100ms } }
         """;
-    MachineReport report = new Machine(ExperimentReader.text("cold", text).read()).run();
+    MachineReport report =
+        new Machine(FormerDefaults.ofStored(ExperimentReader.text("cold", text)).read()).run();
 
     assertThat(report.vmstat().get(VmstatItem.PGSCAN_ANON))
         .isPositive()
