@@ -45,9 +45,10 @@ test("asking for advice on a capture leads to its run, which has the commands", 
 });
 
 test("a scattered reader is offered the cure for its kind of memory", async () => {
+  // Since 7.3.10, a drive takes free clusters before holes, so the pages would lie in order.
   writeFileSync(
     join(folder, "work/scattered.conf"),
-    `kernel = "7.3"
+    `kernel = "7.3.8"
     machine { cpus = 4, memory = 32MiB }
     readahead = cluster
     devices.d.model = nvme

@@ -209,7 +209,8 @@ test("the diagram of the cure shows the thread's own state, and explains the win
     "a.patches.proposed-readahead": "on",
     "f.kind": "readahead",
     "f.task": "report.scan",
-    "f.number": "1",
+    // This miss widens the scan's own window. The one before it reads ahead with an unchanged window.
+    "f.number": "58",
   });
   await pane.getByText("Own state of report.scan", { exact: true }).waitFor();
   const window = await pane.locator(".own .of-thread mark[data-name=window]").innerText();

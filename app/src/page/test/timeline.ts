@@ -289,7 +289,7 @@ test("tiles and tracks that no run uses are left out, and the diagram of the tra
   await open("trap");
   await settled();
   assert.deepEqual(await tiles(), ["Elapsed time", "Major faults"]);
-  assert.equal(await rows(), "Readahead window,Phases of report.scan,Hits earned");
+  assert.equal(await rows(), "Readahead window,Hits earned");
   for (const part of [".heads", ".culprit"]) {
     const box = await page.locator(`.sequence ${part}`).boundingBox();
     assert.ok(box && box.y > 0 && box.y + box.height <= 900, `${part} is at ${box?.y}`);
@@ -297,7 +297,8 @@ test("tiles and tracks that no run uses are left out, and the diagram of the tra
   assert.equal(await page.evaluate(() => scrollY), 0);
   await page.setViewportSize({ width: 1280, height: 800 });
 
-  await link({ "a.source": "desktop-and-leak", "b.source": "trap" });
+  // The scan has phases only if its window changes, as it does next to a single lookup.
+  await link({ "a.source": "desktop-and-leak", "b.source": "trap", "b.random": "1" });
   await settled();
   assert.deepEqual(await tiles(), ["Elapsed time", "Major faults", "Memory pressure", "Kills"]);
   assert.match(await rows(), /Memory,Swap,.*Pressure.*Phases of report\.scan/);

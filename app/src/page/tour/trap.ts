@@ -25,7 +25,7 @@ export const STEPS: Step[] = [
       "A scan reads a swapped-out table in order, while four lookups read random pages. Linux should read ahead for the " +
       `scan, but all shared memory has one readahead state. With one seed, the scan takes ${time(a)} and ${faults(a)} major faults. ` +
       `With a state of its own, it takes ${time(b)} and ${faults(b)} major faults.`,
-    look: "The readahead window of report.scan stays at 1 page for most of run A, and opens to 8 pages in run B. With a few other seeds, the scan escapes early.",
+    look: "The readahead window of report.scan stays at 1 page in run A, and opens to 8 pages in run B. With a few other seeds, the scan escapes early.",
   },
   {
     title: "The cause",
