@@ -153,12 +153,14 @@ export class SweepView {
     this.due = began + Math.min(LONGEST_CYCLE_MILLIS, REST_FACTOR * (performance.now() - began));
   }
 
-  private draw(sweep: Sweep, progress: Progress): Promise<void> {
+  private async draw(sweep: Sweep, progress: Progress): Promise<void> {
     const sofar = progress.state === "finished" ? "" : " so far, so these results may still change";
     const basis = `${counted(sweep.combinations, "combination")} · ${tally(sweep)}${sofar}`;
     const shape = JSON.stringify([sweep.axes, sweep.metrics, sweep.metrics.length || progress.revision]);
     if (this.shown && shape === this.shape) return this.shown.refresh(sweep, basis);
     const shown = sweep.metrics.length ? show(sweep, basis, this.link) : empty(sweep, progress);
+    // Later runs can add metrics. The old map stays until the new one has cells that can take over the focus.
+    if (this.results.querySelector(".map")) await shown.drawn;
     redraw(this.results, () => this.results.replaceChildren(...shown.elements));
     this.shown = shown;
     this.shape = shape;

@@ -162,3 +162,19 @@ test("figures that the server no longer confirms are marked, until it answers ag
   await page.unroute(/api\/progress/);
   await marked("Stopped sweep");
 });
+
+test("a map keeps the focus when later runs add a metric", async () => {
+  typed(`faultline sweep ${define("growing", 2)} --part 1/2 --out work/growing`);
+  await open("work/growing");
+  await finished();
+  await page.locator('.cell[data-x="1"][data-y="1"]').focus();
+  await page.route(/api\/(progress|sweep)/, async (route) => {
+    const json = await (await route.fetch()).json();
+    json.revision = "later";
+    json.metrics?.push("added");
+    await route.fulfill({ json });
+  });
+  await menu("Metric").locator("option", { hasText: "added" }).waitFor({ state: "attached" });
+  await page.unrouteAll({ behavior: "wait" });
+  assert.ok(await page.locator('.cell[data-x="1"][data-y="1"]:focus').isVisible());
+});
