@@ -9,7 +9,6 @@ import io.faultline.actors.readahead.FaultContext.Backing;
 import io.faultline.actors.readahead.ReadaheadState;
 import io.faultline.testkit.RunAssert;
 import io.faultline.testkit.Scenario;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,9 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultContextTest {
-  private static final ThreadLocal<List<FaultContext>> SEEN =
-      ThreadLocal.withInitial(ArrayList::new);
-
   private static final Scenario READER =
       Scenario.text(
           """
@@ -36,22 +32,23 @@ class FaultContextTest {
     @Override
     public int window(ReadaheadState state, long position, int pageCluster, FaultContext fault) {
       assertThat(position).isIn((long) fault.slot(), fault.address() / 4096);
-      SEEN.get().add(fault);
+      Sightings.note(fault);
       return state.window(position, pageCluster);
     }
 
     @Override
     public void hit(ReadaheadState state, long position, boolean flagged, FaultContext fault) {
       assertThat(position).isIn((long) fault.slot(), fault.address() / 4096);
-      SEEN.get().add(fault);
+      Sightings.note(fault);
       state.hit();
     }
   }
 
   private static List<FaultContext> seen(Scenario scenario) {
-    SEEN.remove();
-    assertThatRun(scenario.decidedBy(Noting.class)).keepsInvariants();
-    return SEEN.get();
+    try (Sightings<FaultContext> seen = new Sightings<>(FaultContext.class)) {
+      assertThatRun(scenario.decidedBy(Noting.class)).keepsInvariants();
+      return seen.all();
+    }
   }
 
   @ParameterizedTest

@@ -11,26 +11,31 @@ import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.app.Typed;
 import io.faultline.protocol.MachineActor;
+import io.faultline.readahead.Sightings;
 import io.faultline.testkit.Scenario;
 import io.faultline.testkit.Scene;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The call stack of a handler shows which way its message took. */
 class DeliveryTest {
 
   /** For each call of a handler, whether Akka's mailbox, actor cell and interpreter made it. */
-  private static final List<Boolean> THROUGH_AKKA = new ArrayList<>();
+  private final Sightings<Boolean> throughAkka = new Sightings<>(Boolean.class);
 
   private static final List<String> SMALL =
       List.of("processes.p.vmas.v.pages=64", "swap.a.size=4MiB");
 
-  @BeforeEach
-  void forget() {
-    THROUGH_AKKA.clear();
+  @AfterEach
+  void stopListening() {
+    throughAkka.close();
+  }
+
+  private void forget() {
+    throughAkka.all().clear();
   }
 
   private static void noteStack() {
@@ -38,7 +43,7 @@ class DeliveryTest {
         Stream.of(new Throwable().getStackTrace())
             .map(frame -> frame.getClassName() + "." + frame.getMethodName())
             .toList();
-    THROUGH_AKKA.add(
+    Sightings.note(
         frames.containsAll(
                 List.of(
                     "akka.dispatch.Mailbox.processMailbox",
@@ -61,13 +66,13 @@ class DeliveryTest {
   void akkasDeliveryTakesNoShortcutEvenAfterAFastRuntimeWasKeptForReuse() {
     try (SpareRuntimes spares = new SpareRuntimes()) {
       assertThat(spares.lend(VirtualRuntime.named("either"), DeliveryTest::tellThrice)).isFalse();
-      assertThat(THROUGH_AKKA).containsExactly(false, false, false);
+      assertThat(throughAkka.all()).containsExactly(false, false, false);
 
       for (int use = 0; use < 2; use++) {
         forget();
         VirtualRuntime.Builder byAkka = VirtualRuntime.named("either").delivery(Delivery.AKKA);
         assertThat(spares.lend(byAkka, DeliveryTest::tellThrice)).isTrue();
-        assertThat(THROUGH_AKKA).containsExactly(true, true, true);
+        assertThat(throughAkka.all()).containsExactly(true, true, true);
       }
     }
   }
@@ -79,7 +84,7 @@ class DeliveryTest {
       scene.tell(actor, "one");
       scene.tell(actor, "two");
     }
-    assertThat(THROUGH_AKKA).containsExactly(true, true);
+    assertThat(throughAkka.all()).containsExactly(true, true);
   }
 
   @Test
@@ -88,21 +93,21 @@ class DeliveryTest {
         Scenario.of("sequential").set(SMALL.get(0)).set(SMALL.get(1)).decidedBy(OnePage.class);
 
     assertThatRun(scenario).keepsInvariants();
-    assertThat(THROUGH_AKKA).hasSizeGreaterThan(10).containsOnly(true);
+    assertThat(throughAkka.all()).hasSizeGreaterThan(10).containsOnly(true);
 
     forget();
     assertThatRun(scenario.withFastDelivery()).keepsInvariants();
-    assertThat(THROUGH_AKKA).containsOnly(false);
+    assertThat(throughAkka.all()).containsOnly(false);
   }
 
   @Test
   void theCommandLineDeliversFastUnlessToldOtherwise() {
     String fast = eventHashOfRun();
-    assertThat(THROUGH_AKKA).containsOnly(false);
+    assertThat(throughAkka.all()).containsOnly(false);
 
     forget();
     assertThat(eventHashOfRun("--delivery", "akka")).isEqualTo(fast);
-    assertThat(THROUGH_AKKA).containsOnly(true);
+    assertThat(throughAkka.all()).containsOnly(true);
   }
 
   private static String eventHashOfRun(String... options) {

@@ -3,6 +3,7 @@ package io.faultline.validation.record;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.OwnClasses;
+import io.faultline.config.UserClasses;
 import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.CsvText;
 import java.nio.file.Files;
@@ -75,6 +76,7 @@ public record RecordedClasses(SortedMap<String, String> checksums) {
   /** A sentence for each class of an experiment that {@link #check} cannot compare. */
   public Stream<String> unchecked(Experiment experiment) {
     return experiment.userClasses().stream()
+        .filter(UserClasses::exists) // A missing class is an error of its own.
         .filter(name -> !checksums.containsKey(name) || OwnClasses.fingerprint(name).isEmpty())
         .map(
             name ->
