@@ -177,24 +177,39 @@ public final class ExperimentReader {
    *     do not exist, and throws to refuse it
    */
   public static ExperimentReader file(Path file, Consumer<Path> guard) {
-    return file(
-        file,
-        guard,
-        BundledFiles.current(),
-        options(file.toString()).setClassLoader(new BundledResources()));
+    return file(file, guard, BundledFiles.current(), guardedOptions(file));
+  }
+
+  /** The same for a text that is read as if it were saved as {@code file}, which is not opened. */
+  public static ExperimentReader unsaved(Path file, String text, Consumer<Path> guard) {
+    return file(file, text, List.of(), guard, BundledFiles.current(), guardedOptions(file));
+  }
+
+  private static ConfigParseOptions guardedOptions(Path file) {
+    return options(file.toString()).setClassLoader(new BundledResources());
   }
 
   private static ExperimentReader file(
       Path file, Consumer<Path> guard, BundledFiles bundled, ConfigParseOptions options) {
-    String text = textOf(file);
+    return file(file, textOf(file), List.of(file), guard, bundled, options);
+  }
+
+  private static ExperimentReader file(
+      Path file,
+      String text,
+      List<Path> opened,
+      Consumer<Path> guard,
+      BundledFiles bundled,
+      ConfigParseOptions options) {
     if (text.isBlank()) {
       throw new ConfigError(file + " is empty");
     }
 
-    Set<Path> files = new LinkedHashSet<>(List.of(file));
+    Set<Path> files = new LinkedHashSet<>(opened);
     Config located =
         TraceReader.located(
-            TracePaths.located(parseFile(file, guard.andThen(files::add), bundled, options), file),
+            TracePaths.located(
+                parseFile(file, text, guard.andThen(files::add), bundled, options), file),
             Path.of(""));
     ForeignFile.refuseLookalike(file, text, located.root());
     TraceReader.files(located).forEach(guard);
@@ -228,7 +243,7 @@ public final class ExperimentReader {
    */
   public static Config parseFile(Path file, BundledFiles bundled) {
     Set<Path> files = new LinkedHashSet<>(List.of(file));
-    Config parsed = parseFile(file, files::add, bundled, options(file.toString()));
+    Config parsed = parseFile(file, textOf(file), files::add, bundled, options(file.toString()));
     List<SkippedSetting> skipped = skippedSysctls(files);
     if (!skipped.isEmpty()) { // only an experiment can say what it skips
       SkippedSetting first = skipped.get(0);
@@ -248,14 +263,18 @@ public final class ExperimentReader {
   }
 
   private static Config parseFile(
-      Path file, Consumer<Path> included, BundledFiles bundled, ConfigParseOptions options) {
+      Path file,
+      String text,
+      Consumer<Path> included,
+      BundledFiles bundled,
+      ConfigParseOptions options) {
     String source = file.toString();
     return translated(
         source,
         () ->
             InputLimits.checked(
                     source,
-                    new HoconFile(file, included, bundled, options).parse(options).toConfig())
+                    new HoconFile(file, included, bundled, options).parse(text, options).toConfig())
                 .resolve(resolution()));
   }
 
@@ -283,6 +302,12 @@ public final class ExperimentReader {
    */
   public static Experiment read(String name, Config layered) {
     return new ExperimentReader(name, name, layered, NOTHING, Origin.NO_FILE).read();
+  }
+
+  /** An experiment that is a block of another file, whose paths start at the current directory. */
+  public static ExperimentReader block(String name, String source, Config block) {
+    return new ExperimentReader(
+        name, source, TraceReader.located(block, Path.of("")), NOTHING, Origin.NO_FILE);
   }
 
   /**

@@ -76,6 +76,11 @@ public final class FormerDefaults {
         : experiment.set(DECLINED);
   }
 
+  /** The same as complete text, in which the former defaults are spelled out. */
+  public static String toStore(Experiment experiment) {
+    return experiment.render() + DECLINED + "\n";
+  }
+
   /** What to do about a path in the files of work that was stored with these defaults. */
   public static Optional<String> adviceOnPaths(Config reference) {
     return Optional.of(

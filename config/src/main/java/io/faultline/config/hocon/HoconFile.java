@@ -139,7 +139,11 @@ public final class HoconFile implements ConfigParseable {
    */
   @Override
   public ConfigObject parse(ConfigParseOptions changed) {
-    String text = text(path);
+    return parse(text(path), changed);
+  }
+
+  /** The same for a text that stands in the file's place. */
+  public ConfigObject parse(String text, ConfigParseOptions changed) {
     InputLimits.checkText(path.toString(), text);
     @Nullable ConfigSyntax stated = changed.getSyntax();
     String hocon = SysctlFilter.filter(path, text).hocon();

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public final class InputLimits {
 
   /** Bytes of a file. */
-  static final int MOST_BYTES = 4 << 20;
+  public static final int MOST_BYTES = 4 << 20;
 
   /** Keys with dots in one file: for each the parser copies all there are. */
   static final int MOST_DOTTED = 10_000;

@@ -313,6 +313,7 @@ public final class Inputs implements CurveRequest.Argument {
   }
 
   /** An experiment with all that was overridden. */
+  @Override
   public ExperimentReader overridden(ExperimentReader stated) {
     ExperimentReader reader = stated.setAll(settings);
     skippedSysctls.stream().map(SkippedSetting::noteOfOverride).forEach(notes);

@@ -37,6 +37,11 @@ class BudgetedMapsCampaignTest {
     }
 
     @Override
+    public ExperimentReader overridden(ExperimentReader stated) {
+      return stated;
+    }
+
+    @Override
     public void refuseMemory() {}
 
     @Override

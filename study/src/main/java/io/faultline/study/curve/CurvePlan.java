@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * Which curve or map is drawn, as a curve file and the options state it.
  *
  * @param title empty if it is to be made from what is drawn
- * @param experiment a preset or a file
+ * @param experiment a preset or a file, or the name of {@code inline}
+ * @param inline null unless the file has the experiment itself
  * @param lines at least 1
  * @param over the x axis, and for a map also the y axis and the settings of the panels
  * @param metric what is read from each run
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 public record CurvePlan(
     String title,
     String experiment,
+    @Nullable ExperimentReader inline,
     List<Value> lines,
     List<Axis> over,
     String metric,
@@ -58,7 +60,7 @@ public record CurvePlan(
   /** The only line of a curve that states none. Its name is a value in curve.json and curve.csv. */
   static final Value UNCHANGED = new Value("as it is", Map.of());
 
-  private static final String SECTION = "curve";
+  public static final String SECTION = "curve";
 
   /** The curves that come with the program. */
   public static final Bundle BUNDLED =
@@ -116,7 +118,12 @@ public record CurvePlan(
 
   /** The same for a file, at whose directory its paths start. */
   static CurvePlan read(Path file) {
-    Config parsed = ExperimentReader.parseFile(file, BundledFiles.current());
+    return read(
+        file, TracePaths.located(ExperimentReader.parseFile(file, BundledFiles.current()), file));
+  }
+
+  /** The same for a file that has been parsed, and whose traces have been located. */
+  public static CurvePlan read(Path file, Config parsed) {
     CurvePlan plan = read(file.toString(), parsed);
     Function<String, Path> home =
         key ->
@@ -126,7 +133,10 @@ public record CurvePlan(
                 : InputName.directoryOf(file);
     String experiment;
     try {
-      experiment = InputName.workload(plan.experiment, home.apply("experiment"));
+      experiment =
+          plan.inline != null
+              ? plan.experiment
+              : InputName.workload(plan.experiment, home.apply("experiment"));
     } catch (ConfigError e) {
       throw new ConfigError(file + ": " + e.getMessage(), e);
     }
@@ -135,7 +145,8 @@ public record CurvePlan(
       over.add(axis.with(located(axis.values(), home.apply(part(over.size())))));
     }
     List<Value> lines = located(plan.lines, home.apply("lines"));
-    return new CurvePlan(plan.title, experiment, lines, over, plan.metric, plan.seeds, plan.marks);
+    return new CurvePlan(
+        plan.title, experiment, plan.inline, lines, over, plan.metric, plan.seeds, plan.marks);
   }
 
   /** The key under which a file states one of {@link #over}. */
@@ -164,9 +175,15 @@ public record CurvePlan(
         require(source, "lines", line, "name");
         lines.add(new Value(line.getString("name"), ValueList.settings(source, settings(line))));
       }
+      ExperimentReader inline =
+          curve.getValue("experiment") instanceof ConfigObject block
+              ? ExperimentReader.block(
+                  ExperimentReader.nameOf(Path.of(source)), source, block.toConfig())
+              : null;
       return new CurvePlan(
           curve.hasPath("title") ? curve.getString("title") : "",
-          curve.getString("experiment"),
+          inline == null ? curve.getString("experiment") : inline.name(),
+          inline,
           lines,
           over(source, curve),
           curve.hasPath("metric") ? curve.getString("metric") : CurveRequest.USUAL_METRIC,

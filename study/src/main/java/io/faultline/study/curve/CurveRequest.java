@@ -59,6 +59,9 @@ public record CurveRequest(
     /** Opens an experiment with the user's settings. */
     ExperimentReader reader(String experiment);
 
+    /** An experiment that a curve file contains, with the user's settings. */
+    ExperimentReader overridden(ExperimentReader stated);
+
     /** Throws a {@link ConfigError} if the user has given a trace a memory limit. */
     void refuseMemory();
 
@@ -99,6 +102,7 @@ public record CurveRequest(
     return new CurvePlan(
         written.map(CurvePlan::title).orElse(""),
         written.map(CurvePlan::experiment).orElse(inputs.typed()),
+        written.map(CurvePlan::inline).orElse(null),
         drawn.isEmpty() ? written.map(CurvePlan::lines).orElse(drawn) : drawn,
         over(written.map(CurvePlan::over).orElse(program.map(MemoryCurve::axis).stream().toList())),
         metric == null ? written.map(CurvePlan::metric).orElse(USUAL_METRIC) : metric,
@@ -123,10 +127,13 @@ public record CurveRequest(
 
   /** The runs of a plan that this request has made. */
   Grid grid(CurvePlan plan) {
-    Workload workload = new Workload(plan.experiment(), inputs.reader(plan.experiment()));
+    ExperimentReader inline = plan.inline();
     Axes axes = plan.axes();
     return new Grid(
-        List.of(workload),
+        List.of(
+            new Workload(
+                plan.experiment(),
+                inline == null ? inputs.reader(plan.experiment()) : inputs.overridden(inline))),
         axes,
         0,
         new Sampling(plan.seeds(), 1),

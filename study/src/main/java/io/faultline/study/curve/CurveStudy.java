@@ -2,10 +2,14 @@ package io.faultline.study.curve;
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.config.FormerDefaults;
 import io.faultline.config.Printable;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.grid.Axis;
+import io.faultline.config.grid.Grid;
+import io.faultline.config.grid.Sampling;
+import io.faultline.config.grid.Workload;
 import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.grid.Cells;
 import io.faultline.study.map.MapMarks;
@@ -36,6 +40,36 @@ import org.jspecify.annotations.Nullable;
 /** The runs of a curve, checked and ready to be made. */
 public final class CurveStudy {
 
+  /** A request whose files have been read. */
+  private record Asked(
+      CurvePlan plan,
+      Grid grid,
+      Optional<ProcessSpec> program,
+      boolean namesMetric,
+      boolean namesLines) {
+
+    static Asked of(CurveRequest request) {
+      Optional<CurvePlan> written = request.written();
+      Optional<ProcessSpec> program =
+          written.isEmpty() && request.x() == null ? request.program() : Optional.empty();
+      CurvePlan plan = request.plan(written, program);
+      return new Asked(
+          plan, request.grid(plan), program, request.metric() != null, !request.lines().isEmpty());
+    }
+
+    static Asked of(CurvePlan plan, ExperimentReader experiment) {
+      Grid grid =
+          new Grid(
+              List.of(new Workload(plan.experiment(), experiment)),
+              plan.axes(),
+              0,
+              new Sampling(plan.seeds(), 1),
+              false,
+              (variant, key) -> "the setting");
+      return new Asked(plan, grid, Optional.empty(), false, false);
+    }
+  }
+
   private final Optional<ProcessSpec> program;
   private final CurvePlan plan;
   private final String metric;
@@ -58,19 +92,34 @@ public final class CurveStudy {
       Runner runner,
       Consumer<String> tell)
       throws InterruptedException {
-    Optional<CurvePlan> written = request.written();
-    program = written.isEmpty() && request.x() == null ? request.program() : Optional.empty();
-    plan = request.plan(written, program);
+    this(Asked.of(request), scale, budget, runner, tell);
+  }
+
+  /** Plans the runs as the command does without options, for a caller that has read the files. */
+  public CurveStudy(CurvePlan plan, ExperimentReader experiment, Runner runner)
+      throws InterruptedException {
+    this(Asked.of(plan, experiment), ScaleChoice.AUTOMATIC, null, runner, note -> {});
+  }
+
+  private CurveStudy(
+      Asked asked,
+      ScaleChoice scale,
+      @Nullable TimeBudget budget,
+      Runner runner,
+      Consumer<String> tell)
+      throws InterruptedException {
+    program = asked.program;
+    plan = asked.plan;
     marked = plan.programs();
-    Cells cells = new Cells(request.grid(plan));
+    Cells cells = new Cells(asked.grid);
     cells.notes().forEach(tell);
     definition = plan.isMap() ? FormerDefaults.toStore(cells.base(0)).flat() : "";
     boolean byRate =
-        request.metric() == null
+        !asked.namesMetric
             && plan.metric().equals(CurveRequest.USUAL_METRIC)
             && cells.experiments().stream().anyMatch(Experiment::hasTimedTask);
     metric = byRate ? ElapsedTime.THROUGHPUT : plan.metric();
-    overMemory = program.isPresent() && request.lines().isEmpty() && request.metric() == null;
+    overMemory = program.isPresent() && !asked.namesLines && !asked.namesMetric;
     if (metric.contains("*")) {
       throw new ConfigError(
           "metric %s: a curve shows one metric; write its name without *"
@@ -115,6 +164,14 @@ public final class CurveStudy {
   /** The runs, which know their progress. */
   public GridStudy runs() {
     return runs;
+  }
+
+  /** Shows a map now and then while its runs are being made. A curve of lines shows nothing. */
+  public void showGrowing(Consumer<MapView> audience) {
+    if (plan.isMap()) {
+      runs.showGrowing(
+          sofar -> audience.accept(MapView.of(sofar, title(), metric, marked, definition)));
+    }
   }
 
   /** Makes the runs. */

@@ -36,4 +36,9 @@ public final class QueuedRun<T> {
     cost = (double) new Footprint(experiment).pages() + (double) experiment.totalAccesses();
     heapBytes = HeapEstimate.of(experiment).enoughBytes() - HeapEstimate.RESERVE;
   }
+
+  /** Whether awaiting it would return at once. */
+  public boolean isDone() {
+    return task.isDone();
+  }
 }

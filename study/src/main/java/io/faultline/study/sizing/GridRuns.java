@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
@@ -36,6 +37,9 @@ final class GridRuns {
 
   /** What is kept of a run. */
   private record Outcome(Reading reading, @Nullable ConfigError refusal) {}
+
+  private static final long LEAST_REST_NANOS = 250_000_000;
+  private static final int REST_FACTOR = 10;
 
   final int divisor;
   private final Cells cells;
@@ -115,6 +119,42 @@ final class GridRuns {
         queued(cell).forEach(runner::withdraw);
       }
       sides.add(side(cell, outcomes, shareOfLevel.applyAsDouble(cell)));
+    }
+    return sides;
+  }
+
+  /**
+   * Waits for so many seeds of each cell, which have been started, and shows the runs that have
+   * ended. It rests in proportion to the time that showing takes.
+   */
+  void follow(Runner runner, int seeds, Consumer<List<Side>> audience) throws InterruptedException {
+    long due = System.nanoTime();
+    for (int run = 0; run < sampling(seeds).runs(); run++) {
+      for (int cell : cells.accepted()) {
+        runner.await(queued(cell).skip(run).limit(1).toList());
+        long began = System.nanoTime();
+        if (began - due >= 0) {
+          audience.accept(ended(runner));
+          due = began + Math.max(LEAST_REST_NANOS, REST_FACTOR * (System.nanoTime() - began));
+        }
+      }
+    }
+  }
+
+  private List<Side> ended(Runner runner) throws InterruptedException {
+    List<Side> sides = new ArrayList<>();
+    for (int cell = 0; cell < cells.size(); cell++) {
+      List<Reading> readings =
+          runner.await(queued(cell).takeWhile(QueuedRun::isDone).toList()).stream()
+              .map(Outcome::reading)
+              .toList();
+      sides.add(
+          new Side(
+              cells.settings(cell),
+              scaled.get(cell),
+              readings,
+              cells.refusal(cell),
+              Set.of(Unrecorded.UNFINISHED)));
     }
     return sides;
   }

@@ -47,6 +47,7 @@ public final class GridStudy {
   private final long stepsOfRepeats;
   private final long work;
   private final AtomicLong workDone = new AtomicLong();
+  private @Nullable Consumer<Measurements> audience;
 
   /**
    * Plans the runs. If a machine refuses one workload, the others go on only with a runner that
@@ -101,6 +102,11 @@ public final class GridStudy {
     return budgeted == null ? scales.progressNote() : "";
   }
 
+  /** Without a budget, {@link #run} will show the runs that have ended now and then. */
+  public void showGrowing(Consumer<Measurements> shown) {
+    audience = shown;
+  }
+
   /**
    * Makes the runs.
    *
@@ -130,13 +136,22 @@ public final class GridStudy {
     small.start(runner, cell -> 1);
     large.start(runner, ofCheck);
     small.start(runner, all);
+    follow(small, 1);
     List<Contrast> contrasts = contrasts(small.measure(runner, cell -> 1));
+    follow(small, cells.sampling().seeds());
     List<Side> sides = small.measure(runner, all);
     if (scales.isFull()) {
       return new Answer(sides, null);
     }
     List<Side> checked = large.measure(runner, ofCheck);
     return new Answer(sides, check.of(scales, contrasts, sides, checked));
+  }
+
+  private void follow(GridRuns runs, int seeds) throws InterruptedException {
+    Consumer<Measurements> shown = audience;
+    if (shown != null) {
+      runs.follow(runner, seeds, sides -> shown.accept(measurements(sides)));
+    }
   }
 
   GridRuns at(int divisor) {
