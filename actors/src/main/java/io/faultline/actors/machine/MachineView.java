@@ -3,6 +3,7 @@ package io.faultline.actors.machine;
 import io.faultline.actors.cpu.Activity;
 import io.faultline.actors.cpu.Shootdowns;
 import io.faultline.actors.observe.LedgerRows;
+import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.readahead.ProposedReadahead;
 import io.faultline.actors.readahead.VirtualPages;
 import io.faultline.actors.vma.PageTable;
@@ -187,6 +188,16 @@ public final class MachineView {
     long entry = SwapEntry.of(page.area(), page.slot());
     return state.swapCache.slots().cached(entry)
         && state.swapCache.slots().readAheadInVain(entry) == reader;
+  }
+
+  /** The pages that a thread has read ahead since boot. */
+  public long readAhead(int thread) {
+    return state.swapCache.use().pages(thread, ReadaheadUse.Lane.READ_AHEAD);
+  }
+
+  /** Those of them that are being read or are cached, and that nobody has used yet. */
+  public long awaitingUse(int thread) {
+    return state.swapCache.use().untouched(thread);
   }
 
   public int kswapdThreads() {

@@ -130,7 +130,8 @@ class MapFigureTest {
         map.yAxis(),
         map.further(),
         panels,
-        marks);
+        marks,
+        false);
   }
 
   private static Element parsed(RatioMap map) throws Exception {

@@ -30,6 +30,9 @@ final class Rivals {
   private static final class History {
     @Nullable Entry moved;
 
+    /** The last decision that spent hits. The windows after it inherit a part of its size. */
+    @Nullable Entry opened;
+
     /** By ledger row: its last hit. */
     final Map<Integer, Entry> earned = new HashMap<>();
 
@@ -75,6 +78,9 @@ final class Rivals {
     } else if (event instanceof ReadaheadEvent.WindowChosen && decision != null) {
       fault.previousWindow = event.before().map(ReadaheadEvent.State::window).orElse(0);
       blames[fault.thread] = blame(fault, event, decision, history);
+      if (decision.hits() > 0) {
+        history.opened = entry;
+      }
       history.robbedEarlier.put(row, Optional.ofNullable(history.robbed.remove(row)));
       decision.taken().keySet().stream()
           .filter(earner -> earner != row)
@@ -129,6 +135,23 @@ final class Rivals {
                         Figures.count(taken.getValue(), "hit"),
                         fault.access.task()));
       }
+    }
+    Entry opened = history.opened;
+    if (decision.stolen()
+        && decision.hits() == 0
+        && opened != null
+        && opened.fault().thread != fault.thread) {
+      return new Blame(
+          Deed.EARNED_HITS,
+          opened,
+          () ->
+              "%s opened the shared window to %s. It only shrinks by half at each miss, so %s gets %s without any hit."
+                  .formatted(
+                      opened.fault().access.task(),
+                      Figures.count(
+                          Objects.requireNonNull(opened.fault().decision).window(), "page"),
+                      fault.access.task(),
+                      Figures.count(decision.window(), "page")));
     }
     return null;
   }

@@ -56,7 +56,10 @@ final class MapAnswer {
     int undecided = where(Verdict.UNDECIDED).size();
     if (undecided + where(Verdict.NO_VALUE).size() == cells.size()) {
       return (several ? "Against " + second + ", no" : "No")
-          + " cell is decided, so the map needs more seeds."
+          + " cell is decided"
+          + (map.unfinished()
+              ? " yet, because runs are still missing."
+              : ", so the map needs more seeds.")
           + count(Verdict.NO_VALUE, "has no value", "have no value");
     }
     boolean open =

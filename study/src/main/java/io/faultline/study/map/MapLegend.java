@@ -87,14 +87,16 @@ final class MapLegend {
 
   private void keys() {
     if (map.panels().stream().anyMatch(panel -> !panel.boundary().isEmpty())) {
-      key("boundary", (x, y) -> canvas.boundary("M%s %sh14".formatted(x - 7, y)));
+      key(
+          "boundary: where a side begins to lose",
+          (x, y) -> canvas.boundary("M%s %sh14".formatted(x - 7, y)));
     }
     if (map.panels().stream().anyMatch(panel -> !CauseRegion.borders(panel).isEmpty())) {
       key("the cause changes", (x, y) -> canvas.causeBorder("M%s %sh17".formatted(x - 8, y)));
     }
     if (map.cells().anyMatch(cell -> cell.verdict() == Verdict.UNDECIDED)) {
       key(
-          "undecided",
+          "undecided: too few runs to tell whether a side loses",
           (x, y) -> {
             canvas.hatch(x - 8, y - 6, 16, 12, BLACK);
             canvas.frame(x - 8, y - 6, 16, 12);

@@ -1,5 +1,6 @@
 package io.faultline.study.map;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -11,6 +12,7 @@ import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.GradeText;
 import io.faultline.study.measure.Differences;
 import io.faultline.study.measure.Measurements;
+import io.faultline.study.measure.WorkloadRuns;
 import io.faultline.study.metrics.LossCause;
 import io.faultline.study.metrics.Metrics;
 import io.faultline.study.stats.Unit;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param better which way the metric should move
  * @param further the settings besides the axes in which the panels differ
  * @param panels by the second side, then by the further settings
+ * @param unfinished whether runs are still missing; omitted if none is
  */
 @JsonPropertyOrder({ // Reflection lists the last two in no fixed order.
   "title",
@@ -41,6 +44,7 @@ import org.jspecify.annotations.Nullable;
   "further",
   "panels",
   "marks",
+  "unfinished",
   "answer",
   "grades"
 })
@@ -54,7 +58,8 @@ public record RatioMap(
     @JsonIncludeProperties({"name", "values"}) Axis yAxis,
     @JsonIncludeProperties({"name", "values"}) List<Axis> further,
     List<Panel> panels,
-    List<Mark> marks) {
+    List<Mark> marks,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unfinished) {
 
   /** Which values of a metric are better. */
   public enum Better {
@@ -189,13 +194,14 @@ public record RatioMap(
         axes.y(),
         axes.further(),
         MapPanels.of(axes, Differences.of(measured, metric, cells).all()),
-        List.of());
+        List.of(),
+        measured.first().sides().stream().anyMatch(WorkloadRuns.Side::isUnfinished));
   }
 
   /** The same map with these marks. */
   public RatioMap with(List<Mark> others) {
     return new RatioMap(
-        title, experiment, metric, unit, better, xAxis, yAxis, further, panels, others);
+        title, experiment, metric, unit, better, xAxis, yAxis, further, panels, others, unfinished);
   }
 
   /** Says where each side loses. There is a line for each side that is compared with the first. */

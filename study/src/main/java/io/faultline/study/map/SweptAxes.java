@@ -130,7 +130,8 @@ final class SweptAxes {
         withKey(map.yAxis()),
         map.further().stream().map(SweptAxes::withKey).toList(),
         map.panels(),
-        map.marks());
+        map.marks(),
+        map.unfinished());
   }
 
   private static Axis withKey(Axis axis) {

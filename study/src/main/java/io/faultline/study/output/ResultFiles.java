@@ -52,6 +52,7 @@ public enum ResultFiles {
       new Kind(Pattern.compile("table\\.(txt|md|mail)"), file -> false, true),
       begins("table\\.csv", "workload,settings,metric,unit,base,patched,"),
       runs(),
+      begins("league-experiments\\.json", "\\{\\s+\"experiments\" : "),
       leagueTable(),
       leagueFigure()),
   /** The league of a sweep. */

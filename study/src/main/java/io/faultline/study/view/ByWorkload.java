@@ -45,7 +45,8 @@ public record ByWorkload(@Nullable Along along) implements Layout {
     return League.of(arranged(measured)).map(league -> PatchViews.files(league, measured));
   }
 
-  private Measurements arranged(Measurements measured) {
+  /** The runs with a side for each variant in each workload. */
+  public Measurements arranged(Measurements measured) {
     return along != null || variesExperiment(measured.axes()) ? regrouped(measured) : measured;
   }
 

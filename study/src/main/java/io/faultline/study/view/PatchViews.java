@@ -2,6 +2,7 @@ package io.faultline.study.view;
 
 import io.faultline.study.league.League;
 import io.faultline.study.league.LeagueCsv;
+import io.faultline.study.league.LeagueExperiments;
 import io.faultline.study.league.LeagueFigure;
 import io.faultline.study.measure.Measurements;
 import io.faultline.study.output.CsvText;
@@ -63,6 +64,7 @@ final class PatchViews {
     League league = table.league();
     if (league != null) {
       files.putAll(files(league, measured));
+      files.put(LeagueExperiments.FILE, Json.text(LeagueExperiments.of(measured)));
     }
     files.put(
         ComparisonPage.FILE,
