@@ -2,6 +2,7 @@ import type { Cure, Finished, Judged, Metric, Setting } from "./api";
 import { captureDetails } from "./capture";
 import { doSameWork, haveSameSpan, ofKills, ofTimes, WHOLE_RUN } from "./contrast";
 import { button, type Child, h, Status } from "./dom";
+import { labelOfSource } from "./editor/texts";
 import { count, elapsed, percent, signed } from "./figures";
 import type { Runner } from "./run";
 import { labelOf } from "./settings";
@@ -12,7 +13,7 @@ import { SHOW_START, type ShowStart, worstCollapse } from "./timeline/collapse";
 export type Difference = { setting: Setting; before: string; undo: () => void };
 
 /** What five seeds of two runs gave, or why they could not be run. */
-export type Tested = { judged?: Judged; failure?: string };
+export type Tested = { judged?: Judged; failure?: string; retry?: () => void };
 
 const points = (a: number, b: number) => `${b > a ? "+" : ""}${(100 * (b - a)).toFixed(1)}\u00a0points`;
 function relative(a: number, b: number): string {
@@ -59,7 +60,7 @@ const NUMBERS = [
 /** Names what sets run B apart, if that is one thing. */
 function cause(a: Runner, b: Runner, differences: Difference[]): string {
   const [only, second] = differences;
-  if (a.parameters.source !== b.parameters.source) return ` (${b.parameters.source})`;
+  if (a.parameters.source !== b.parameters.source) return ` (${labelOfSource(b.parameters.source ?? "")})`;
   return only && !second ? ` (${only.setting.label}: ${labelOf(only.setting).replace(/ \(.*/, "")})` : "";
 }
 
@@ -67,7 +68,7 @@ function compared(a: Finished, b: Finished, cause: string, { judged, failure }: 
   if (a.experiment === b.experiment)
     return ["Both runs have the same settings. Change a setting of run B to compare them."];
   if (a.headline.kills + b.headline.kills > 0) return [ofKills(a, b, cause)];
-  if (failure) return [`Run B${cause} could not be compared with run A.`, failure];
+  if (failure) return [`Run B${cause} could not be compared with run A.`];
   return judged ? ofTimes(a, b, cause, judged) : [`Comparing run B${cause} with run A over five seeds ...`];
 }
 
@@ -106,6 +107,7 @@ export class Answer {
   constructor(
     private readonly showStart: ShowStart,
     private readonly tryCure: (cure: Cure) => void,
+    private readonly retry: () => void,
     nextStep: HTMLElement,
   ) {
     this.numbers.before(nextStep);
@@ -120,7 +122,9 @@ export class Answer {
     const all = runs.flatMap((run) => run.finished ?? []);
     const [first, second] = all.length === runs.length ? all : [];
     const idle = differences.flatMap(({ setting }) => (setting.idle ? h("p", { class: "idle" }, setting.idle) : []));
-    this.failure.say(failed?.failure ?? "", failed !== undefined);
+    if (failed?.failure) this.failure.fail(failed.failure, this.retry);
+    else if (tested.failure && tested.retry) this.failure.fail(tested.failure, tested.retry);
+    else this.failure.say("");
     this.numbers.hidden = failed !== undefined;
     const collapse = a && !b && worstCollapse(a);
     const start = collapse ? [button(SHOW_START, () => this.showStart(a, collapse), { class: "primary" })] : [];

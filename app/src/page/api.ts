@@ -1,11 +1,14 @@
 /** What the server says, as the records of the package `serve` have it, and how it is asked. */
 
+import { keptTexts } from "./editor/texts";
 import { authorization } from "./token";
 import { isConsistent } from "./versions";
 
 export type Unit = "COUNT" | "TIME" | "RATE" | "SHARE";
 export type Entry = { kind: string; source: string; description: string };
 export type Term = { words: string[]; meaning: string };
+/** `entries` are what the menu offers, and `found` is all that the directories contain. */
+export type Catalogue = { entries: Entry[]; found: Entry[]; terms: Term[] };
 export type Setting = {
   key: string;
   label: string;
@@ -35,6 +38,9 @@ export type Frame = {
   busy: number[][];
   accesses: number[];
   faults: number[];
+  readAhead: number[];
+  /** The pages that were read ahead, and wait for their use now. */
+  ahead: number[];
   some: number;
   full: number;
   spun: number[];
@@ -147,6 +153,8 @@ export type Finished = {
   episodes: Episode[];
   toldAll: boolean;
   command: string;
+  /** What must be saved before the command works. */
+  file: { path: string; text: string } | null;
   experiment: string;
   settings: Record<string, string>;
 };
@@ -180,6 +188,12 @@ export type Parameters = Record<string, string>;
 const BUSY = 429;
 const TRIES = 8;
 
+/** The server has no longer got an edited text. */
+const GONE = 410;
+
+/** The server has answered, and says what is wrong with the request. */
+export class Refused extends Error {}
+
 /** A request with a body, which is JSON, is a POST. */
 async function ask(
   what: string,
@@ -200,7 +214,12 @@ async function ask(
   }
   const why = await response.text();
   if (response.status === BUSY && tries > 1) return ask(what, parameters, signal, body, tries - 1);
-  throw new Error(why.trim());
+  const lost = keptTexts().filter(
+    ({ source }) => response.status === GONE && Object.values(parameters).includes(source),
+  );
+  for (const { path, text } of lost) await ask("edited", {}, signal, JSON.stringify({ path, text }));
+  if (lost.length > 0 && tries > 1) return ask(what, parameters, signal, body, tries - 1);
+  throw new Refused(why.trim());
 }
 
 export async function get<T>(
@@ -241,14 +260,14 @@ export async function job<T, P = Film>(
 export class Latest {
   private controller = new AbortController();
 
-  constructor(private readonly failed: (why: string) => void) {}
+  constructor(private readonly failed: (why: string, retry: () => void) => void) {}
 
   /** The promise lasts until the work has ended in any way. */
   begin(work: (signal: AbortSignal) => Promise<void>): Promise<void> {
     this.stop();
     const { signal } = this.controller;
     return work(signal).catch((error: Error) => {
-      if (!signal.aborted) this.failed(error.message);
+      if (!signal.aborted) this.failed(error.message, () => this.begin(work));
     });
   }
 

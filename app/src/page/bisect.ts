@@ -1,5 +1,5 @@
 import { type Finished, get, Latest } from "./api";
-import { h } from "./dom";
+import { h, Status } from "./dom";
 import { paired, type Run } from "./run";
 
 type Bisectable = { command: string | null; workload: string | null };
@@ -7,7 +7,11 @@ type Bisectable = { command: string | null; workload: string | null };
 /** The command that finds the commits behind a difference between two kernel versions. */
 export class BisectOffer {
   readonly element = h("div", { class: "bisect" });
-  private readonly loading = new Latest((why) => this.element.replaceChildren(h("p", { class: "failed" }, why)));
+  private readonly loading = new Latest((why, retry) => {
+    const status = new Status();
+    status.fail(why, retry);
+    this.element.replaceChildren(status.element);
+  });
   private shown: (Finished | undefined)[] = [];
 
   show([a, b]: Run[]): void {

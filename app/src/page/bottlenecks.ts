@@ -44,7 +44,7 @@ function result({ findings, bottlenecks: { metric, seeds, rounds } }: Found): HT
 class Reruns {
   readonly element = h("div");
   private readonly status = new Status();
-  private readonly running = new Latest((why) => this.status.say(why, true));
+  private readonly running = new Latest(this.status.fail);
   private shown?: Finished;
 
   show(run?: Run): void {

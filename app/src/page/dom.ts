@@ -81,7 +81,21 @@ export function table(name: string, head: Child[], rows: Child[][]): HTMLElement
 
 /** A line that says how things stand, also to a screen reader. */
 export class Status {
-  readonly element = h("p", { role: "status", class: "hint" });
+  readonly element: HTMLElement;
+
+  constructor(role = "status") {
+    this.element = h("p", { role, class: "hint" });
+  }
+
+  /** Says why something has failed, and offers to repeat it. */
+  readonly fail = (why: string, retry: () => void): void => {
+    const again = () => {
+      this.say("");
+      retry();
+    };
+    this.say(why, true);
+    this.element.append(button("Try again", again, { class: "retry" }));
+  };
 
   say(text: string, failed = false): void {
     this.element.textContent = text;
@@ -98,4 +112,11 @@ export function save(name: string, text: string): void {
   const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
   h("a", { href, download: name }).click();
   URL.revokeObjectURL(href);
+}
+
+/** Reads UTF-16 with a byte order mark too, as the command line does. */
+export async function decoded(file: File): Promise<string> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const mark = `${bytes.slice(0, 2)}`;
+  return new TextDecoder(mark === "255,254" ? "utf-16le" : mark === "254,255" ? "utf-16be" : "utf-8").decode(bytes);
 }

@@ -7,9 +7,9 @@ function named(place: Element): Map<string, HTMLElement> {
   const all = new Map<string, HTMLElement>();
   const seen = new Map<string, number>();
   for (const element of place.querySelectorAll<HTMLElement>(STATEFUL)) {
-    const { panel, x, y } = element.dataset;
+    const { panel, x, y, name } = element.dataset;
     const label = element.matches("button") ? element.textContent : element.ariaLabel;
-    const kind = panel ? `${panel}.${x}.${y}` : `${element.tagName} ${label}`;
+    const kind = panel ? `${panel}.${x}.${y}` : `${element.tagName} ${name ?? label}`;
     seen.set(kind, (seen.get(kind) ?? 0) + 1);
     all.set(`${kind} ${seen.get(kind)}`, element);
   }

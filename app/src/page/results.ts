@@ -2,6 +2,7 @@
 
 import { type Entry, type Finished, get, job, Latest, type Summary } from "./api";
 import { button, h, Status, save, table } from "./dom";
+import { fileName } from "./editor/texts";
 import { duration, percent } from "./figures";
 import type { Run } from "./run";
 import type { Pane } from "./tabs";
@@ -50,7 +51,7 @@ export class ResultsPane implements Pane {
   readonly name = "Results";
   readonly element = h("div", { class: "pair" });
   private readonly status = new Status();
-  private readonly loading = new Latest((why) => this.status.say(why, true));
+  private readonly loading = new Latest(this.status.fail);
   private shown: (Finished | undefined)[] = [];
 
   constructor(private readonly entries: Entry[]) {}
@@ -87,7 +88,7 @@ export class ReproducePane implements Pane {
   readonly name = "Reproduce";
   readonly element = h("div");
   private readonly status = new Status();
-  private readonly exporting = new Latest((why) => this.status.say(why, true));
+  private readonly exporting = new Latest(this.status.fail);
   private shown: (Finished | undefined)[] = [];
 
   show(runs: Run[]): boolean {
@@ -109,7 +110,7 @@ export class ReproducePane implements Pane {
     return all.some(Boolean);
   }
 
-  private section({ name, parameters }: Run, { command, experiment }: Finished, named: boolean): HTMLElement {
+  private section({ name, parameters }: Run, { command, file, experiment }: Finished, named: boolean): HTMLElement {
     const report = button("Save report.html", () =>
       this.exporting.begin(async (signal) => {
         this.status.say("Creating the report ...");
@@ -120,12 +121,12 @@ export class ReproducePane implements Pane {
       "section",
       { "aria-label": `Reproduce run ${name}` },
       named ? h("h3", {}, `Run ${name}`) : "",
-      parameters.cell
+      file
         ? h(
             "p",
             {},
-            button("Save cell.conf", () => save("cell.conf", experiment)),
-            " The command needs this file.",
+            button(`Save ${fileName(file.path)}`, () => save(fileName(file.path), file.text)),
+            ` The command needs this file as ${file.path}.`,
           )
         : "",
       h("pre", { class: "command" }, command),

@@ -3,10 +3,12 @@ import { type Entry, get, Latest, type Parameters, type Setting } from "./api";
 import { BisectOffer } from "./bisect";
 import { BottlenecksPane } from "./bottlenecks";
 import { Clock } from "./clock";
-import { button, h } from "./dom";
+import { button, h, Status } from "./dom";
+import { Editor } from "./editor/editor";
+import type { Accepted } from "./editor/texts";
 import { contends, FaultPane } from "./fault/fault";
-import { Link } from "./link";
-import { isRunnable, picker } from "./picker";
+import { go, Link, prefixed, step } from "./link";
+import { isRunnable, picker, relist } from "./picker";
 import { ReproducePane, ResultsPane } from "./results";
 import { Runner } from "./run";
 import { labelOf, SettingsPanel } from "./settings";
@@ -19,7 +21,7 @@ import { type Stage, Tour } from "./tour/tour";
 import { Versus } from "./versus";
 
 /** A card above the answer that says where the runs come from. */
-type Origin = { element: HTMLElement; show(runs: Runner[]): void };
+type Origin = { element: HTMLElement; show(runs: Runner[]): void; timelineFirst: boolean };
 
 /** One run or two: their settings, the answer, the timeline and the details. */
 export class RunView implements Stage {
@@ -36,18 +38,32 @@ export class RunView implements Stage {
   private readonly bisect = new BisectOffer();
   private readonly answer = new Answer(
     this.showStart,
-    ({ key, value }) => this.open(this.a.parameters, { ...this.a.parameters, [key]: value }),
+    ({ key, value }) => {
+      step();
+      this.open(this.a.parameters, { ...this.a.parameters, [key]: value });
+    },
+    () => this.run(this.a.parameters, this.b.parameters),
     this.bisect.element,
   );
   private readonly versus = new Versus(() => this.show());
+  private readonly lead = h("div", { class: "lead" }, this.answer.element);
   private readonly rest = h("div", { class: "rest" });
   private readonly faults = new FaultPane(this.clock);
   private readonly timeline: Timeline;
   private readonly tabs: Tabs;
   private readonly tour?: Tour;
 
-  /** If the settings cannot be read, neither can the run, and that reports it. */
-  private readonly loading = new Latest(() => this.panel.show([], []));
+  private readonly editor = new Editor((text) => this.runText(text));
+  private readonly side = new Link("side.");
+  private readonly settingsStatus = new Status();
+
+  /** The settings of another experiment must go, but those of this one are the way out of a failure. */
+  private readonly loading = new Latest((why, retry) => {
+    if (this.settingsOf !== this.edited.parameters.source) this.panel.show([], []);
+    this.settingsStatus.fail(why, retry);
+    this.show();
+  });
+  private settingsOf?: string;
 
   private edited = this.a;
   private differences: Difference[] = [];
@@ -84,11 +100,15 @@ export class RunView implements Stage {
       new ReproducePane(),
       new BottlenecksPane(),
     ]);
-    const lead = h("div", { class: "lead" }, this.answer.element);
+    const { lead } = this;
     this.element = h(
       "div",
       { class: "run-view" },
-      h("aside", { class: "side", "aria-label": "Settings" }, h("div", {}, this.source, this.panel.element)),
+      h(
+        "aside",
+        { class: "side", "aria-label": "Settings" },
+        h("div", {}, this.source, this.editor.element, this.settingsStatus.element, this.panel.element),
+      ),
       lead,
       this.rest,
     );
@@ -98,8 +118,7 @@ export class RunView implements Stage {
     if (origin) lead.prepend(origin.element);
     if (!this.a.isOpen) {
       const [a, b] = [this.a.link.all(), this.b.link.all()];
-      // The settings are those of the run whose fault the link shows.
-      this.edited = b.source && new Link("f.").all().run !== "A" ? this.b : this.a;
+      this.edited = b.source && this.side.all().run !== "A" ? this.b : this.a;
       this.run({ ...a, source: a.source || "trap" }, b.source ? b : {});
     }
   }
@@ -109,6 +128,21 @@ export class RunView implements Stage {
     this.clock.select(0, Infinity, cursor);
     this.run(a, b);
     if (pane) this.tabs.open(pane);
+    if (pane === this.faults.name) this.faults.reveal();
+  }
+
+  private get isEditing(): boolean {
+    return "text" in this.side.all();
+  }
+
+  /** The link says whose settings or text the panel shows. */
+  private remember(text: boolean, ofTwo = this.b.isOpen): void {
+    this.side.replace({ ...(ofTwo && this.edited === this.a && { run: "A" }), ...(text && { text: "on" }) });
+  }
+
+  private runText({ source }: Accepted): void {
+    relist(this.entries);
+    this.pick(source);
   }
 
   private get runs(): Runner[] {
@@ -118,6 +152,7 @@ export class RunView implements Stage {
   private run(a: Parameters, b: Parameters): void {
     this.a.link.replace(a);
     this.b.link.replace(b);
+    this.remember(this.isEditing, b.source !== undefined);
     this.a.open(a);
     this.b.open(b);
     this.showSource();
@@ -131,11 +166,13 @@ export class RunView implements Stage {
 
   /** A value that the experiment has anyway is left out of the link. */
   private set(run: Runner, { key, stated }: Setting, value: string): void {
+    step(run.name + key);
     const others = Object.entries(run.parameters).filter(([other]) => other !== key);
     this.change(run, Object.fromEntries(value === stated ? others : [...others, [key, value]]));
   }
 
   private async loadSettings(signal: AbortSignal): Promise<void> {
+    this.settingsStatus.say("");
     const [a = [], b] = await Promise.all(this.runs.map((run) => get<Setting[]>("settings", run.parameters, signal)));
     const run = b ? this.b : this.a;
     const againstA = b !== undefined && this.a.parameters.source === this.b.parameters.source;
@@ -154,21 +191,28 @@ export class RunView implements Stage {
       (this.edited === this.b && b) || a,
       this.differences.map(({ setting }) => setting.key),
     );
+    this.settingsOf = this.edited.parameters.source;
+    if (this.tour?.setting) this.panel.reveal(this.tour.setting);
     this.show();
   }
 
   private showSource(): void {
     const { a, b, edited } = this;
     const source = edited.parameters.source ?? "";
-    const wanted = `${edited.name} ${b.isOpen} ${source}`;
+    const { isEditing } = this;
+    this.element.classList.toggle("editing", isEditing);
+    this.editor.element.hidden = !isEditing;
+    if (isEditing) this.editor.show(edited.parameters);
+    const wanted = `${edited.name} ${b.isOpen} ${isEditing} ${source}`;
     if (wanted === this.sourceShown) return;
     this.sourceShown = wanted;
     const entry = this.entries.find((each) => each.source === source);
     const menu = picker(this.entries, source, (other) => this.pick(other));
     const edit = (run: Runner, other: Parameters) => () => {
+      if (b.isOpen !== (other.source !== undefined)) step();
       this.edited = run;
       this.run(a.parameters, other.source ? (b.isOpen ? b.parameters : a.parameters) : {});
-      (this.source.querySelector<HTMLElement>("[aria-pressed=true]") ?? this.source.querySelector("button"))?.focus();
+      this.source.querySelector<HTMLElement>(".runs :is([aria-pressed=true], :only-child)")?.focus();
     };
     const which = [a, b].map((run) =>
       button(`Run ${run.name}`, edit(run, b.parameters), { "aria-pressed": `${run === edited}` }),
@@ -184,21 +228,31 @@ export class RunView implements Stage {
       { class: "button primary", href: `#${new URLSearchParams({ view: "advise", "q.source": source })}` },
       "Find the best settings",
     );
+    const toggle = button(isEditing ? "Back to the settings" : "Edit or paste text", () => {
+      this.remember(!isEditing);
+      this.showSource();
+      this.source.querySelector<HTMLElement>(".ways button")?.focus();
+    });
+    const map = button("Draw a map", () =>
+      this.editor.settle(() => go("", { view: "map", ...prefixed("a.", edited.parameters) })),
+    );
     const focused = this.source.querySelector("select") === document.activeElement;
     this.source.replaceChildren(
       menu,
-      h("p", { class: "hint" }, entry?.description ?? ""),
+      h("p", { class: "hint" }, entry?.kind === "invalid" || isEditing ? "" : (entry?.description ?? "")),
       ...(entry?.kind === "question" ? [h("div", { class: "row" }, advice)] : []),
-      h("div", { class: "row" }, ...compare),
+      h("div", { class: "row ways" }, toggle, map),
+      h("div", { class: "row runs" }, ...compare),
     );
     if (focused) menu.focus();
   }
 
   private pick(source: string): void {
     if (this.entries.some((entry) => entry.source === source && !isRunnable(entry))) {
-      location.hash = `${new URLSearchParams({ "a.source": source })}`;
+      go("a.", { source });
       return;
     }
+    if (JSON.stringify({ source }) !== JSON.stringify(this.edited.parameters)) step();
     this.clock.select(0, Infinity);
     this.tabsFirst = false;
     this.change(this.edited, { source });
@@ -219,8 +273,13 @@ export class RunView implements Stage {
     this.tour?.show(runs);
     this.origin?.show(runs);
     // The tab that a step of the tour points at must be on the first screen.
-    this.tabsFirst ||= runs.some(contends);
+    this.tabsFirst ||= !this.origin?.timelineFirst && runs.some(contends);
+    // If the experiment is at fault, its run says so.
+    this.settingsStatus.element.hidden = runs.some((run) => !run.finished);
     const upper = (this.tour ? this.tour.pane : this.tabsFirst) ? this.tabs.element : this.timeline.element;
     if (this.rest.firstChild !== upper) this.rest.prepend(upper);
+    const answer = this.answer.element;
+    if (this.tour?.pane && this.lead.contains(answer)) upper.after(answer);
+    else if (!this.tour?.pane && !this.lead.contains(answer)) this.lead.append(answer);
   }
 }

@@ -1,5 +1,5 @@
 import { type Film, type Finished, job, Latest, type Parameters } from "./api";
-import { Link } from "./link";
+import { Link, prefixed } from "./link";
 
 /** What the views know of a run. */
 export type Run = { name: "A" | "B"; parameters: Parameters; film?: Film; finished?: Finished; failure?: string };
@@ -70,5 +70,5 @@ export class Runner implements Run {
 /** The parameters of a request about two runs. */
 export const paired = (a: Run, b: Run): Parameters => ({
   ...a.parameters,
-  ...Object.fromEntries(Object.entries(b.parameters).map(([key, value]) => [`b.${key}`, value])),
+  ...prefixed("b.", b.parameters),
 });

@@ -6,6 +6,9 @@ import { term } from "./terms";
 export const labelOf = (setting: Setting, value = setting.value) =>
   setting.labels[setting.values.indexOf(value)] ?? value;
 
+/** A menu with a longer entry gets a line of its own, so that nothing is cut off. */
+const LONGEST_BESIDE = 16;
+
 /** One setting. Its control outlives a change of the others, so that it keeps the focus. */
 class Row {
   readonly element = h("div", { class: "setting" });
@@ -45,6 +48,10 @@ class Row {
     if (control instanceof HTMLSelectElement) {
       control.replaceChildren(...setting.values.map((value) => new Option(labelOf(setting, value), value)));
       control.value = setting.value;
+      this.element.classList.toggle(
+        "long",
+        setting.labels.some((label) => label.length > LONGEST_BESIDE),
+      );
     } else if (setting.control === "switch") {
       control.checked = setting.value === "on";
     } else {
@@ -84,7 +91,7 @@ export class SettingsPanel {
   private readonly groups = new Map<string, { element: HTMLDetailsElement; rows: HTMLElement }>();
 
   constructor(private readonly chosen: (setting: Setting, value: string) => void) {
-    const wide = matchMedia("not (max-width: 56rem)");
+    const wide = matchMedia("not (max-width: 44rem)");
     const fold = () => this.element.toggleAttribute("open", wide.matches);
     wide.addEventListener("change", fold);
     fold();
@@ -109,6 +116,12 @@ export class SettingsPanel {
     }
     arrange(this.element, [this.summary, ...names.map((name) => this.group(name).element)]);
     this.element.hidden = settings.length === 0;
+  }
+
+  /** Scrolls the panel to the setting with this key. */
+  reveal(key: string): void {
+    for (const [id, { element }] of this.rows)
+      if (id.startsWith(`${key} `) && element.isConnected) element.scrollIntoView({ block: "nearest" });
   }
 
   private group(name: string) {

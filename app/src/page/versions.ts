@@ -1,16 +1,18 @@
 /** Keeps a page to one version of each file. The server reads a file for every request, and says what it has read. */
 
+import { labelOfSource } from "./editor/texts";
+
 const EDITED = "edited";
 const seen = new Map<string, string>();
 
 /** The link has the state of the runs, so loading it again repeats all of them with the new text. */
-let renew = (source: string) => {
+export let renew = (source: string) => {
   sessionStorage.setItem(EDITED, source);
   location.reload();
 };
 
 export const editedSentence = (source: string) =>
-  `${source} or a file that it uses has changed, so this page has started again with the new version.`;
+  `${labelOfSource(source)} or a file that it uses has changed, so this page has started again with the new version.`;
 
 /** For a view whose state is not all in the link. It must drop what it has of that source. */
 export function onEdit(drop: (source: string) => void): void {
@@ -19,6 +21,10 @@ export function onEdit(drop: (source: string) => void): void {
     drop(source);
   };
 }
+
+/** The parameters of the served experiments that this page has read. */
+export const readSources = (): Record<string, string>[] =>
+  [...seen.keys()].map((key) => JSON.parse(key)).flatMap(([source, cell]) => (source && !cell ? { source } : []));
 
 /** The source whose edit has made this page load again. */
 export function takeEdited(): string | null {

@@ -54,9 +54,9 @@ function differences(a: Finished, b: Finished): string[][] {
 export class Versus implements Pane {
   readonly name = "A against B";
   readonly element = h("div", { class: "pair versus" });
-  private readonly seeds = new Latest((why) => this.tell({ failure: why }));
+  private readonly seeds = new Latest((failure, retry) => this.tell({ failure, retry }));
   private readonly status = new Status();
-  private readonly saving = new Latest((why) => this.status.say(why, true));
+  private readonly saving = new Latest(this.status.fail);
   private shown: (Finished | undefined)[] = [];
 
   /** The result for the runs that were shown last. */

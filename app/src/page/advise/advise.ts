@@ -43,7 +43,10 @@ function understood(title: string, { machine, workload, recognized, notes }: Pre
 class AdviseView {
   private readonly link = new Link("q.");
   private readonly status = new Status();
-  private readonly examining = new Latest((why) => this.examined(undefined, why));
+  private readonly examining = new Latest((why, retry) => {
+    this.examined();
+    this.status.fail(why, retry);
+  });
   private readonly asking = new Latest((why) => this.ended(why));
   private readonly source: HTMLSelectElement;
   private readonly menus = new AimMenus(this.link.all(), () => this.show());
@@ -63,12 +66,16 @@ class AdviseView {
   readonly element: HTMLElement;
 
   constructor(private readonly entries: Entry[]) {
-    const offered = entries.filter((entry) => KINDS.includes(entry.kind) || entry.source.startsWith("servers/"));
+    const suits = (entry: Entry) => KINDS.includes(entry.kind) || entry.source.startsWith("servers/");
     const source = this.link.all().source ?? "";
-    this.source = picker(offered, source, () => this.choose());
-    if (source !== "") this.source.prepend(new Option("", ""));
-    this.source.options[0]?.append("Assumed from pasted files");
-    const scenarios = offered.filter((entry) => entry.kind === "question");
+    this.source = picker(entries, source, () => this.choose(), suits);
+    const offerPasted = () => {
+      if (this.source.options[0]?.value !== "") this.source.prepend(new Option("", ""));
+      this.source.options[0]?.append("Assumed from pasted files");
+    };
+    this.source.addEventListener("relist", offerPasted);
+    offerPasted();
+    const scenarios = entries.filter((entry) => entry.kind === "question");
     this.gallery = h(
       "section",
       { class: "gallery", "aria-label": "Common questions" },
@@ -146,9 +153,9 @@ class AdviseView {
     });
   }
 
-  private examined(preview?: Preview, failure = ""): void {
+  private examined(preview?: Preview): void {
     this.preview = preview;
-    this.status.say(failure, failure !== "");
+    this.status.say("");
     this.menus.show(preview);
     this.pasted.show(preview);
     this.submit.disabled = !preview;

@@ -1,6 +1,6 @@
 /** Boxes for the files of a machine. Their text goes to this page's server only, and never into the link. */
 
-import { button, h } from "../dom";
+import { button, decoded, h } from "../dom";
 import type { Pasted, Preview } from "./types";
 
 /** As the server's limit for a whole question. */
@@ -10,13 +10,6 @@ export const TOO_LARGE = "A question with its pasted text may have at most 1 MiB
 const EXAMPLE = "$ free -m\n        total   used   free ...\nMem:     7820   6410    180 ...\n\nvm.swappiness = 100";
 
 type Box = { name: HTMLInputElement; text: HTMLTextAreaElement; state: HTMLElement };
-
-/** Reads UTF-16 with a byte order mark too, as the command line does. */
-async function decoded(file: File): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const mark = `${bytes.slice(0, 2)}`;
-  return new TextDecoder(mark === "255,254" ? "utf-16le" : mark === "254,255" ? "utf-16be" : "utf-8").decode(bytes);
-}
 
 export class PastedFiles {
   private boxes: Box[] = [];

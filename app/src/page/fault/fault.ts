@@ -69,7 +69,10 @@ export class FaultPane implements Pane, Reel {
 
   private readonly link = new Link("f.");
   private readonly status = new Status();
-  private readonly loading = new Latest((why) => this.fail(why, true));
+  private readonly loading = new Latest((why, retry) => {
+    this.fail(why, true);
+    this.status.fail(why, retry);
+  });
   private readonly following = new NextBatch((why) => this.fail(why, true));
   private readonly runMenu = h("div", { class: "segmented", role: "group", "aria-label": "The run to follow" });
   private readonly taskMenu = h("select", { "aria-label": "Task of the fault" });
@@ -111,6 +114,7 @@ export class FaultPane implements Pane, Reel {
   private step = 0;
   private diagram?: Diagram;
   private replaying = false;
+  private reveals = false;
 
   /** Where the selected message has put the cursor. */
   private placed?: number;
@@ -272,6 +276,17 @@ export class FaultPane implements Pane, Reel {
     return this.drawn.querySelector("[aria-current]");
   }
 
+  /** Scrolls to the selected message, now or once it has been found. */
+  reveal(): void {
+    this.reveals = true;
+    if (!this.wanted && !this.replaying) this.revealed();
+  }
+
+  private revealed(): void {
+    this.reveals = false;
+    this.selected?.scrollIntoView({ block: "nearest" });
+  }
+
   /** Shows the miss with which a collapse began. */
   followCollapse(run: Run, episode: CollapseEpisode): void {
     this.runName = run.name;
@@ -376,7 +391,7 @@ export class FaultPane implements Pane, Reel {
         const index = Math.max(0, this.batch.wanted + (wanted.shift ?? 0));
         this.open(this.chosen || collapse ? index : mostTelling(this.batch), wanted);
         if (wanted.scroll === "focus") this.scroll();
-        else if (wanted.scroll) this.selected?.scrollIntoView({ block: "nearest" });
+        else if (wanted.scroll || this.reveals) this.revealed();
         return;
       }
       this.fail(`This run has no such fault${task && ` of ${task}`}.`);

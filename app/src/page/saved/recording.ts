@@ -5,7 +5,7 @@ import { type Bar, bars } from "../bars";
 import { h, Status, table } from "../dom";
 import { count, duration, mebibytes, number, percent } from "../figures";
 import { gradeCell } from "../grade";
-import type { Link } from "../link";
+import { type Link, step } from "../link";
 import { term } from "../terms";
 import { answer, change, counted, distinct, legend, notes, numbers, panel, tick, wide } from "./parts";
 
@@ -200,6 +200,7 @@ export async function showRecording(source: string, place: HTMLElement, link: Li
     counters.replaceChildren(...(chosen ? details(chosen) : []));
   };
   menu.addEventListener("change", () => {
+    step();
     link.set("setting", `${menu.selectedIndex + 1}`);
     showCounters();
   });

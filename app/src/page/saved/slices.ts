@@ -2,9 +2,9 @@
 
 import { get, Latest } from "../api";
 import { bars } from "../bars";
-import { h, select, slider, table } from "../dom";
+import { h, Status, select, slider, table } from "../dom";
 import { figure } from "../figures";
-import type { Link } from "../link";
+import { type Link, step } from "../link";
 import { redraw, rewrite } from "../redraw";
 import { term } from "../terms";
 import { lineChart } from "./chart";
@@ -13,6 +13,9 @@ import type { Axis, Shown, Spread, Sweep } from "./sweep-types";
 
 /** One line for each category of another axis stays readable up to here. The server sends no more. */
 const MOST_LINES = 6;
+
+const NO_MAP =
+  "This sweep varies two axes. A map needs a third for its two sides, such as readahead.scope = [global, task].";
 
 const MISSING = { value: null, low: null, high: null, runs: [] };
 
@@ -30,10 +33,19 @@ export function slices(first: Sweep, axes: Axis[], usualAxis: string | undefined
   const source = link.all().source ?? "";
   const others = h("div", {});
   const evidence = h("p", { class: "hint" });
-  const asking = new Latest((why) => say([why]));
+  const status = new Status();
+  const fail = (why: string) => {
+    say(["The results could not be read."]);
+    status.fail(why, () => choose({ metric: chosen.metric }));
+  };
+  const asking = new Latest(fail);
   const loading = new Latest((why) => {
+    // The old charts would stand below the new choices.
+    charts.replaceChildren();
+    aside.replaceChildren();
     figures.ariaBusy = null;
-    say([why]);
+    asking.stop();
+    fail(why);
   });
 
   function say([first = "", ...rest]: string[]): void {
@@ -42,6 +54,7 @@ export function slices(first: Sweep, axes: Axis[], usualAxis: string | undefined
       lead.querySelector("h2")?.replaceChildren(headline);
       others.replaceChildren(notes([...details, ...rest]));
     });
+    status.say("");
     lead.removeAttribute("aria-busy");
   }
 
@@ -134,6 +147,7 @@ export function slices(first: Sweep, axes: Axis[], usualAxis: string | undefined
   }
 
   function choose(changed: Record<string, string>): void {
+    step(Object.keys(changed).length ? "" : "combination");
     link.replace({ ...link.all(), ...selection(), ...changed });
     chosen.metric = changed.metric ?? chosen.metric;
     if (Object.keys(changed).length) compareAnew();
@@ -160,6 +174,7 @@ export function slices(first: Sweep, axes: Axis[], usualAxis: string | undefined
   const lead = answer(
     "",
     basis,
+    status.element,
     others,
     h(
       "div",
@@ -170,6 +185,7 @@ export function slices(first: Sweep, axes: Axis[], usualAxis: string | undefined
         : []),
       ...controls,
     ),
+    varied.length === 2 && !first.hasLeague ? h("p", { class: "hint" }, NO_MAP) : "",
     evidence,
   );
   draw(first);

@@ -27,7 +27,7 @@ export function snapshot(title: string, view: HTMLElement): string {
   const originals = view.querySelectorAll(active);
   for (const [i, element] of copy.querySelectorAll(active).entries())
     element.replaceWith(still(originals[i] ?? element));
-  for (const cell of copy.querySelectorAll(".cell")) {
+  for (const cell of copy.querySelectorAll(".cell, .workload")) {
     const tip = document.createElementNS("http://www.w3.org/2000/svg", "title");
     tip.textContent = cell.ariaLabel;
     cell.prepend(tip);

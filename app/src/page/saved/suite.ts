@@ -50,6 +50,7 @@ export type Suite = {
   /** Missing in the files of earlier releases. */
   headline?: string[];
   grades?: string[];
+  league?: unknown;
 };
 
 function tone({ regression, result }: Row): Tone {

@@ -1,7 +1,7 @@
 /** The choices that make a map of a sweep. */
 
 import { h, select } from "../dom";
-import type { Link } from "../link";
+import { type Link, step } from "../link";
 import { MapView } from "./map";
 import type { Shown } from "./sweep-types";
 
@@ -40,7 +40,7 @@ export function sweepMap(
     metric: start.metric,
   };
   const controls = h("div", { class: "choices" });
-  const view = new MapView(link, basis, controls);
+  const view = new MapView(link.all().source ?? "", link, basis, controls);
 
   /** An axis that has another role swaps with the one that it replaces. */
   function assign(role: keyof Roles, name: string): void {
@@ -50,6 +50,7 @@ export function sweepMap(
   }
 
   function choose(changed: Partial<typeof chosen>): void {
+    step();
     chosen = { ...chosen, ...changed };
     link.replace({ ...link.all(), ...chosen });
     const focused = document.activeElement?.ariaLabel;

@@ -12,6 +12,7 @@ export type Sweep = {
   metrics: string[];
   units: Unit[];
   hasMap: boolean;
+  hasLeague: boolean;
   combinations: number;
   runs: number;
   failed: number;

@@ -1,4 +1,4 @@
-/** A sweep as a map or in slices. The view follows it for as long as it changes. */
+/** A sweep as a league, as a map or in slices. The view follows it for as long as it changes. */
 
 import { get } from "../api";
 import { button, h, save } from "../dom";
@@ -6,6 +6,7 @@ import { go, type Link } from "../link";
 import { poll } from "../poll";
 import { redraw } from "../redraw";
 import { numeric } from "./axes";
+import { LeagueView } from "./league";
 import { answer, counted, tally } from "./parts";
 import { type Progress, ProgressCard } from "./progress";
 import { slices } from "./slices";
@@ -19,15 +20,27 @@ const PROGRESS_MILLIS = { running: 1000, stopped: 2000, finished: 4000 };
 const REST_FACTOR = 20;
 const LONGEST_CYCLE_MILLIS = 6000;
 
-function viewSwitch(sliced: boolean, link: Link): HTMLElement {
-  const to = (label: string, shown: string, pressed: boolean) =>
-    button(label, () => go("a.", { ...link.all(), shown }), { "aria-pressed": `${pressed}` });
-  const both = [to("Map", "map", !sliced), to("Slices", "slices", sliced)];
+const VIEWS = { league: "League", map: "Map", slices: "Slices" };
+type View = keyof typeof VIEWS;
+
+function viewSwitch(offered: View[], current: View, link: Link): HTMLElement {
+  const to = (shown: View) =>
+    button(VIEWS[shown], () => go("a.", { ...link.all(), shown }), { "aria-pressed": `${shown === current}` });
   return h(
     "div",
     { class: "row whole" },
-    h("div", { class: "segmented", role: "group", "aria-label": "View" }, ...both),
+    h("div", { class: "segmented", role: "group", "aria-label": "View" }, ...offered.map(to)),
   );
+}
+
+function league(basis: string, link: Link): Shown {
+  const view = new LeagueView(link.all().source ?? "", link);
+  return {
+    elements: [view.element],
+    drawn: view.draw(basis),
+    choices: () => ({}),
+    refresh: (_, now) => view.draw(now),
+  };
 }
 
 function empty(sweep: Sweep, { state, done }: Progress): Shown {
@@ -53,11 +66,16 @@ function show(sweep: Sweep, basis: string, link: Link): Shown {
   const along = (varied.find(({ name }) => name === linked.along) ?? alternatives ?? settings[0] ?? varied[0])?.name;
 
   const isLinked = axes.some(({ index }) => `axis${index}` in linked);
-  const sliced = !sweep.hasMap || linked.shown === "slices" || (isLinked && linked.shown !== "map");
-  const shown = sliced
-    ? slices(sweep, axes, along, basis, link)
-    : sweepMap(varied, sweep.metrics, { along: along ?? "", metric: sweep.metric }, basis, link);
-  return sweep.hasMap ? { ...shown, elements: [viewSwitch(sliced, link), ...shown.elements] } : shown;
+  const offered = (["league", "map", "slices"] as const).filter(
+    (view) => ({ league: sweep.hasLeague, map: sweep.hasMap, slices: true })[view],
+  );
+  const view = offered.find((each) => each === linked.shown) ?? (isLinked ? undefined : offered[0]) ?? "slices";
+  const shown = {
+    league: () => league(basis, link),
+    map: () => sweepMap(varied, sweep.metrics, { along: along ?? "", metric: sweep.metric }, basis, link),
+    slices: () => slices(sweep, axes, along, basis, link),
+  }[view]();
+  return offered.length > 1 ? { ...shown, elements: [viewSwitch(offered, view, link), ...shown.elements] } : shown;
 }
 
 export class SweepView {
@@ -128,7 +146,12 @@ export class SweepView {
   private async draw(sweep: Sweep, progress: Progress): Promise<void> {
     const sofar = progress.state === "finished" ? "" : " so far, so these results may still change";
     const basis = `${counted(sweep.combinations, "combination")} · ${tally(sweep)}${sofar}`;
-    const shape = JSON.stringify([sweep.axes, sweep.metrics, sweep.metrics.length || progress.revision]);
+    const shape = JSON.stringify([
+      sweep.axes,
+      sweep.hasLeague,
+      sweep.metrics,
+      sweep.metrics.length || progress.revision,
+    ]);
     if (this.shown && shape === this.shape) return this.shown.refresh(sweep, basis);
     const shown = sweep.metrics.length ? show(sweep, basis, this.link) : empty(sweep, progress);
     // Later runs can add metrics. The old map stays until the new one has cells that can take over the focus.
@@ -149,7 +172,9 @@ export class SweepView {
       this.results.replaceChildren(h("p", { class: "failed", role: "alert" }, message));
   }
 
-  private save(): void {
+  /** While a view is being redrawn, its controls are ahead of its figure. */
+  private async save(): Promise<void> {
+    while (this.results.querySelector('[aria-busy="true"]')) await new Promise(requestAnimationFrame);
     save("sweep.html", snapshot(`${this.chip.textContent} ${this.source}`, this.element));
   }
 }

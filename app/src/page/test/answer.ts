@@ -92,7 +92,7 @@ test("an experiment with typos stays in the menu, and shows each error on a line
   );
   await open(source);
   await menu.waitFor();
-  assert.equal(await menu.locator(`optgroup[label="Experiments with errors"] [value="${source}"]`).count(), 1);
+  assert.equal(await menu.locator(`optgroup[label="Files that cannot be opened"] [value="${source}"]`).count(), 1);
   const lines = (await page.locator(".answer .failed").innerText()).split("\n");
   assert.equal(lines.filter((line) => /cpu-s|sise/.test(line)).length, 2);
   await inspect("typos");

@@ -120,7 +120,7 @@ test("the followed fault stays at the cursor when a second run is added and chan
   const when = () => pane.locator(".title .hint").innerText();
   const before = await when();
   await press("Compare with a second run");
-  await page.getByRole("combobox", { name: "Hit counter" }).selectOption("vma");
+  await page.getByRole("combobox", { name: "Readahead state" }).selectOption("vma");
   await finished();
   await page.waitForURL(/b\.counter=vma.*f\.number|f\.number.*b\.counter=vma/);
   assert.equal(await when(), before);

@@ -1,6 +1,6 @@
 /**
- * Shared by all tests. Drives the page in Chromium, which has to be on the PATH, against ./faultline serve.
- * Times are printed and not judged. With SCREENSHOTS=FOLDER every view is saved in three widths, light and dark.
+ * Shared by all tests. Drives the page against ./faultline serve, in chromium or, with FIREFOX=1, in firefox-esr.
+ * Times are printed and not judged. With SCREENSHOTS=FOLDER every view is saved in four widths, light and dark.
  */
 
 import assert from "node:assert/strict";
@@ -11,12 +11,15 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, afterEach } from "node:test";
 import axe from "axe-core";
-import { chromium, type Locator } from "playwright-core";
+import { chromium, firefox, type Locator } from "playwright-core";
 
 export const HOSTILE = "<img src=x onerror=alert(1)>";
 export const checkout = resolve(import.meta.dirname, "../../../..");
 export const folder = mkdtempSync(join(tmpdir(), "faultline-page-"));
-const options = { cwd: folder, env: { ...process.env, PATH: `${folder}/bin:${process.env.PATH}` } };
+const options = {
+  cwd: folder,
+  env: { ...process.env, PATH: `${folder}/bin:${process.env.PATH}`, XDG_CONFIG_HOME: `${folder}/config` },
+};
 export const typed = (command: string) => execSync(command, { ...options, encoding: "utf8", stdio: "pipe" });
 /** Starts a command that runs beside the test. */
 export function started(...words: string[]): ChildProcess {
@@ -53,13 +56,20 @@ export const printed = first.href;
 export const address = `${first.origin}/`;
 export const token = `${first.searchParams.get("token")}`;
 export const authorization = `Bearer ${token}`;
-export const browser = await chromium.launch({
-  executablePath: typed("command -v chromium").trim(),
-  args: ["--disable-gpu", "--disable-quic", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
-});
+// Neither browser may reach another host, which both try by themselves.
+export const browser = await (process.env.FIREFOX
+  ? firefox.launch({
+      channel: "moz-firefox",
+      executablePath: typed("command -v firefox-esr").trim(),
+      firefoxUserPrefs: { "network.dns.disabled": true, "network.proxy.type": 0 },
+    })
+  : chromium.launch({
+      executablePath: typed("command -v chromium").trim(),
+      args: ["--disable-gpu", "--disable-quic", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+    }));
 export const page = await browser.newPage({
   viewport: { width: 1280, height: 800 },
-  permissions: ["clipboard-read", "clipboard-write"],
+  permissions: process.env.FIREFOX ? [] : ["clipboard-read", "clipboard-write"],
 });
 const troubles: string[] = [];
 page.setDefaultTimeout(40_000);
@@ -80,10 +90,37 @@ after(async () => {
 export const press = (name: string) => page.getByRole("button", { name, exact: true }).first().click();
 /** Waits until the answer is there and nothing on the page is busy. */
 export const finished = async () => {
-  await page.locator(".answer h2:not(.stale):not(:empty)").waitFor();
+  await page.locator(".answer h2:not(.stale):not(:empty)").waitFor({ state: "attached" });
   await page.waitForFunction(() => !document.querySelector('[aria-busy="true"]'));
 };
 export const tab = (name: string) => page.getByRole("tab", { name, exact: true }).click();
+
+export const menu = (name: string) => page.getByRole("combobox", { name, exact: true });
+export const headline = () => page.locator(".answer:not([aria-busy]) h2").first().innerText();
+export const write = (name: string, text: string | Buffer) => writeFileSync(join(folder, "work", name), text);
+
+/** The content of the file that a button saves. */
+export async function saved(name: string): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent("download"), press(name)]);
+  return read(await download.path());
+}
+
+/** Does something that makes the page load its view anew, and waits for that view. */
+export async function reloading(action: () => Promise<unknown>): Promise<void> {
+  await Promise.all([page.waitForEvent("load"), action()]);
+  await page.locator("main:not([aria-busy])").waitFor();
+}
+
+export const back = () => reloading(() => page.evaluate(() => history.back()));
+export const forward = () => reloading(() => page.evaluate(() => history.forward()));
+
+/** Whether all of an element can be seen without scrolling. */
+export const isOnScreen = (element: Locator) =>
+  element.evaluate((each) => {
+    const { top, bottom, left, right } = each.getBoundingClientRect();
+    const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+    return top >= 0 && bottom <= innerHeight + 1 && (each.contains(hit) || !!hit?.contains(each));
+  });
 
 export async function visit(link: string): Promise<void> {
   await page.goto("about:blank");
@@ -119,12 +156,23 @@ const cutCells = () =>
     }),
   );
 
+/** The chosen entries that their menus are too narrow for. */
+export const cutMenus = () =>
+  page.locator("select:visible:not(.picker)").evaluateAll((all) =>
+    all.flatMap((each) => {
+      const text = (each as HTMLSelectElement).selectedOptions[0]?.text ?? "";
+      const pen = document.createElement("canvas").getContext("2d");
+      if (pen) pen.font = getComputedStyle(each).font;
+      return (pen?.measureText(text).width ?? Infinity) + 28 > each.clientWidth ? [text] : [];
+    }),
+  );
+
 /** No width makes the page scroll sideways or cuts a figure, and axe finds nothing in either theme. */
 export async function inspect(view: string): Promise<void> {
   await page.evaluate(axe.source);
   for (const colorScheme of ["dark", "light"] as const) {
     await page.emulateMedia({ colorScheme });
-    for (const width of process.env.SCREENSHOTS ? [390, 2560, 1280] : [390, 1280]) {
+    for (const width of process.env.SCREENSHOTS ? [390, 800, 2560, 1280] : [390, 800, 1280]) {
       await page.setViewportSize({ width, height: 800 });
       await page.waitForFunction(() =>
         [...document.querySelectorAll(".chart, html")].every((each) => each.scrollWidth <= each.clientWidth),
@@ -159,3 +207,9 @@ export const framesASecond = () =>
       await new Promise(requestAnimationFrame);
     return frames / 2;
   });
+
+/** An experiment of three lines. */
+export const small = (pages: number) => `devices.d.model = nvme
+swap.s { device = d, size = 8MiB }
+processes.p { vmas.v.pages = ${pages}, tasks.t { vma = v, pattern = sequential } }
+`;

@@ -4,7 +4,27 @@ import assert from "node:assert/strict";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { copied, finished, folder, HOSTILE, inspect, link, open, page, press, read, typed, visit } from "./harness";
+import {
+  cells,
+  copied,
+  cutMenus,
+  finished,
+  folder,
+  HOSTILE,
+  headline,
+  inspect,
+  link,
+  menu,
+  open,
+  page,
+  press,
+  read,
+  reloading,
+  saved,
+  tab,
+  typed,
+  visit,
+} from "./harness";
 
 const SERVICE = `
 kernel = "7.3"
@@ -36,14 +56,7 @@ metrics = [slowest, pgmajfault]`;
 
 const cell = (panel: number, x: number, y: number) =>
   page.locator(`.cell[data-panel="${panel}"][data-x="${x}"][data-y="${y}"]`);
-const headline = () => page.locator(".answer:not([aria-busy]) h2").innerText();
-const menu = (name: string) => page.getByRole("combobox", { name, exact: true });
 const message = () => page.locator(".fault .detail h4").innerText();
-
-async function saved(name: string): Promise<string> {
-  const [download] = await Promise.all([page.waitForEvent("download"), press(name)]);
-  return read(await download.path());
-}
 
 /** Waits for both runs and their diagram, and returns what the page says about it. */
 async function explained(): Promise<string> {
@@ -93,7 +106,9 @@ test("the map of a curve has the command's answer and files, and a cell opens at
   assert.equal(await explained(), sentence);
   assert.match(await message(), /^ChooseWindow/);
   const command = await copied("command");
-  writeFileSync(join(folder, "cell.conf"), await saved("Save cell.conf"));
+  const file = command.split(" ")[2] ?? "";
+  assert.match(file, /^cell-global-\w{4}\.conf$/);
+  writeFileSync(join(folder, file), await saved(`Save ${file}`));
   assert.match(typed(command), /p\.scan/);
   await press("Close B");
   assert.ok(await page.locator(".of-cell h2").isHidden());
@@ -140,4 +155,104 @@ test("a cell that the map lacks is refused with a way back", async () => {
   await link({ "m.source": "work/curve", "m.cell": "0.0.0" });
   assert.match(await page.getByRole("alert").innerText(), /contains no map/);
   await page.getByRole("link", { name: "Back to the map" }).waitFor();
+});
+
+const causes = (pages: string, seeds: number, metrics = "") => `
+experiment = trap
+axes {
+  readahead.scope = [global, { name = "own ${HOSTILE}", value = task }]
+  processes.backend.tasks.more.copies = [1, 3]
+  objects.table.pages = [${pages}]
+}
+seeds = ${seeds}
+${metrics}`;
+
+function sweep(name: string, text: string): void {
+  writeFileSync(join(folder, `${name}.conf`), text);
+  typed(`faultline sweep ${name}.conf --out work/${name}`);
+}
+
+const trapped = () => page.getByRole("link", { name: /copies 3, .*pages 1024|pages 1024, .*copies 3/ });
+
+test("a cell names the cause that run names, also if the sweep has kept no causes", async () => {
+  for (const [name, metrics] of [
+    ["with-causes", 'metrics = [slowest, "causes.*"]'],
+    ["grown", ""],
+  ] as const) {
+    sweep(name, causes("512, 1024", 6, metrics));
+    await open(`work/${name}`);
+    await trapped().click();
+    assert.match(await explained(), /overwrote the position/);
+    assert.match(await page.locator(".of-cell").innerText(), /overwritten position/);
+    assert.equal(await menu("Kind of fault").inputValue(), "lost");
+  }
+});
+
+test("a link to a cell keeps its meaning when the sweep gets more values and seeds", async () => {
+  await open("work/grown");
+  await trapped().click();
+  const sentence = await explained();
+  const address = page.url();
+  await page.goto("about:blank");
+  sweep("grown", causes("256, 512, 1024", 8));
+
+  await visit(address);
+  assert.equal(await explained(), sentence);
+  assert.ok(await page.locator(".of-cell h2").isVisible());
+  await reloading(() => page.getByRole("link", { name: "Back to the map" }).click());
+  await trapped().and(page.locator(":focus")).waitFor();
+  assert.equal(await page.locator(".cell").count(), 6);
+});
+
+test("the comparison that is saved from a cell names its sides, as text", async () => {
+  await open("work/grown");
+  await trapped().click();
+  await finished();
+  await tab("A against B");
+  await cells("Means of five seeds");
+  const html = await saved("Save comparison.html");
+  const text = await page.evaluate((file) => {
+    const { body, images } = new DOMParser().parseFromString(file, "text/html");
+    return images.length > 0 ? "" : body.textContent;
+  }, html);
+
+  assert.ok(text.includes("A (global)") && text.includes(`B (own ${HOSTILE})`), text);
+  assert.match(text, /readahead\S*scope/);
+  assert.match(text, /A: faultline run cell-global-\w{4}\.conf\s+B: faultline run cell-own-/);
+});
+
+test("a sweep that is saved while its map is redrawn has the map of its metric", async () => {
+  await open("work/grown");
+  await finished();
+  let answer = () => {};
+  const allowed = new Promise<void>((allow) => {
+    answer = allow;
+  });
+  await page.route(/api\/map/, (route) => allowed.then(() => route.continue()));
+  await menu("Metric").selectOption("pswpin");
+  const download = page.waitForEvent("download");
+  await press("Save sweep.html");
+  answer();
+  const html = read(await (await download).path());
+  await page.unrouteAll({ behavior: "wait" });
+
+  assert.match(html, /<b>pswpin<\/b>/);
+  assert.match(html, /pswpin[^<]* by /);
+  assert.doesNotMatch(html, /Drawing the map|slowest task by/);
+});
+
+test("the legend explains its marks, and the menus show their whole keys", async () => {
+  await open("work/grid");
+  await finished();
+  assert.match((await page.locator(".map .legend").textContent()) ?? "", /(boundary|undecided): \w+/);
+  for (const width of [800, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    assert.deepEqual(await cutMenus(), []);
+  }
+});
+
+test("a sweep with two axes says what a map needs", async () => {
+  sweep("flat", "experiment = trap\naxes { objects.table.pages = [64, 128], vm.page-cluster = [0, 3] }\nseeds = 2");
+  await open("work/flat");
+  await page.getByText("A map needs a third").waitFor();
 });

@@ -3,6 +3,13 @@
 import "./access";
 import "./run";
 import "./edits";
+import "./files";
+import "./editor";
+import "./history";
+import "./failures";
+import "./own-map";
+import "./league";
+import "./layout";
 import "./saved";
 import "./map";
 import "./watch";

@@ -59,7 +59,7 @@ test("Play fetches the next batch once and ahead of time, and the cursor never g
     for (let i = 0; i < 22; i++) turn.click();
   });
   const requests: string[] = [];
-  const note = (request: { url(): string }) => request.url().includes("api/sweeps") || requests.push(request.url());
+  const note = (request: { url(): string }) => request.url().includes("api/stamps") || requests.push(request.url());
   const faulting = async () =>
     Number(/page (\d+)/.exec(await pane.getByRole("heading", { level: 3 }).innerText())?.[1]);
   const first = await faulting();

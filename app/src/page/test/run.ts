@@ -105,9 +105,12 @@ test("a second run is compared in the answer, with whether the difference is cha
   await finished();
   await change(press("Compare with a second run"));
   assert.match(await answer.locator("h2").innerText(), /^Both runs have the same settings/);
-  await change(choice("Hit counter").selectOption("vma"));
+  await change(choice("Readahead state").selectOption("vma"));
   await answer.getByText(/^Over five seeds/).waitFor();
-  assert.match(await answer.locator("h2").innerText(), /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time\.$/);
+  assert.match(
+    await answer.locator("h2").innerText(),
+    /^Run B \(Readahead state: Per VMA\) takes [\d.]+\s% less time\.$/,
+  );
   assert.match(await answer.locator("dd").nth(1).innerText(), /%\s+A: [\d,]+$/);
   await assertOnFirstScreen(...firstScreen(), page.locator(".setting.changed"));
   await tab("A against B");
@@ -121,8 +124,8 @@ test("a second run is compared in the answer, with whether the difference is cha
 
   await visit(await copied("link"));
   await finished();
-  assert.deepEqual(await highlighted(), ["Hit counter"]);
-  await change(answer.getByRole("button", { name: /^Undo Hit counter/ }).click());
+  assert.deepEqual(await highlighted(), ["Readahead state"]);
+  await change(answer.getByRole("button", { name: /^Undo Readahead state/ }).click());
   assert.match(await answer.locator("h2").innerText(), /^Both runs have the same settings/);
   await change(press("Close B"));
   assert.equal(await page.locator(":focus").innerText(), "Compare with a second run");
@@ -167,7 +170,7 @@ test("a switch without an effect says why, and zram gets a neutral name", async 
   await answer.getByText("vma_ra_enabled has no effect, because swap is on a rotational drive.").waitFor();
   await link({ "a.source": "shared-counter", "a.vma-ra": "on" });
   await finished();
-  assert.equal(await choice("Hit counter").inputValue(), "vma");
+  assert.equal(await choice("Readahead state").inputValue(), "vma");
   assert.equal(await page.getByText("has no effect").count(), 0);
   await change(choice("Compression").selectOption("zram with lz4"));
   assert.match(await copied("command"), /devices\.advised-zram=/);

@@ -115,7 +115,7 @@ test("each comparison of the tour has a significant headline, and what a step po
     (await run(STEPS[0]?.a)).headlineSentences[0],
     /^In run B \(Random tasks: 1\), p1\.seq takes [\d.]+\s(% more time|times as long)\.$/,
     (await run(STEPS[2]?.a)).headlineSentences[0],
-    /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time\.$/,
+    /^Run B \(Readahead state: Per VMA\) takes [\d.]+\s% less time\.$/,
     /^In run B \(Swap layout: Interleaved\), p1\.seq takes [\d.]+\s(% more time|times as long)/,
     /^In run B \(Placement: Addresses\), p1\.seq (takes [\d.]+\s% less time|is [\d.]+ times as fast)/,
   ];

@@ -2,11 +2,26 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { readdirSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { cells, finished, folder, HOSTILE, inspect, open, page, press, read, started, typed, visit } from "./harness";
+import {
+  cells,
+  finished,
+  folder,
+  HOSTILE,
+  inspect,
+  menu,
+  open,
+  page,
+  press,
+  read,
+  started,
+  typed,
+  visit,
+} from "./harness";
 
 function define(name: string, seeds: number): string {
   writeFileSync(
@@ -27,7 +42,6 @@ function define(name: string, seeds: number): string {
 
 const progress = page.getByRole("region", { name: "Progress" });
 const marked = (title: string) => progress.getByRole("status").getByText(title).waitFor();
-const menu = (name: string) => page.getByRole("combobox", { name, exact: true });
 const listed = (group: string, source: string) =>
   page.locator(`optgroup[label="${group}"] [value="${source}"]`).waitFor({ state: "attached" });
 
@@ -130,6 +144,7 @@ test("a sweep in parts is listed when it starts, shows its missing cells, and tu
   assert.match(await progress.innerText(), /of 12\s+6/);
   const missing = page.getByRole("link", { name: /no seed has finished/ });
   assert.ok((await missing.count()) > 0);
+  assert.doesNotMatch(await page.locator(".answer").innerText(), /needs more seeds/);
   await inspect("sweep-unfinished");
   const address = page.url();
   await openCopy();
@@ -177,4 +192,37 @@ test("a map keeps the focus when later runs add a metric", async () => {
   await menu("Metric").locator("option", { hasText: "added" }).waitFor({ state: "attached" });
   await page.unrouteAll({ behavior: "wait" });
   assert.ok(await page.locator('.cell[data-x="1"][data-y="1"]:focus').isVisible());
+});
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
+}
+
+test("the page follows a sweep on a cluster, and shows that a node has left", async (t) => {
+  const [first, second] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
+  const node = (address: string, ...more: string[]) => started("node", "--listen", address, "--cores", "1", ...more);
+  const nodes = [node(first)];
+  t.after(() => {
+    for (const each of nodes) each.kill("SIGKILL");
+  });
+  await page.goto("about:blank");
+  while (!existsSync(join(folder, "config/faultline/cluster.key"))) await page.waitForTimeout(200);
+  nodes.push(node(second, "--join", first));
+  nodes.push(started("sweep", define("shared", 20_000), "--join", first, "--out", "work/shared"));
+  page.setDefaultTimeout(120_000);
+  t.after(() => page.setDefaultTimeout(40_000));
+  await open("work/shared");
+  await marked("Unfinished sweep");
+  const row = (address: string) => progress.getByRole("row").filter({ hasText: address });
+  for (const address of [first, second]) await row(address).getByText("working").waitFor();
+  await page.locator(".cell").first().waitFor();
+  await grown();
+
+  nodes[1]?.kill();
+  await row(second).getByText("left").waitFor();
+  await grown();
 });

@@ -45,11 +45,11 @@ export class Refiner {
   constructor(
     private readonly clock: Clock,
     private readonly busy: (is: boolean) => void,
-    failed: (why: string) => void,
+    failed: (why: string, retry: () => void) => void,
   ) {
-    this.fetching = new Latest((why) => {
+    this.fetching = new Latest((why, retry) => {
       busy(false);
-      failed(why);
+      failed(why, retry);
     });
   }
 

@@ -17,7 +17,9 @@ const ACTIVITIES = [
   { name: "reclaiming or throttled", short: "reclaim", colour: "--reclaim" },
 ];
 const MEANING =
-  "Each lane divides a task's time among its states. Zoom in to see single waits. The line is its progress through its accesses. Click a lane to choose the task whose fault you follow.";
+  "Each lane divides a task's time among its states. Zoom in to see single waits. The line is its progress through its accesses, and a triangle marks each moment at which it reads ahead, unless those are too dense. Click a lane to choose the task whose fault you follow.";
+
+const MOST_READ_MARKS = 64;
 
 const whole = (share: number) => `${Math.round(100 * share)}\u00a0%`;
 
@@ -32,12 +34,14 @@ export function lanes(runs: Run[], colours: Colours, clock: Clock): Plan[] {
     }),
   );
   const used = ACTIVITIES.filter((_, i) => runs.some((run) => run.film?.frames.at(-1)?.busy.some((lane) => lane[i])));
+  const readsAhead = runs.some((run) => run.film?.frames.some(({ ahead }) => sum(ahead) > 0));
   const legend = (): Row => {
     const keys = used.map((each) => h("li", {}, swatch(each.colour), each.name));
-    const list = h("ul", {}, ...keys, h("li", {}, h("span", { class: "stroke" }), "progress"));
+    const reads = readsAhead ? [h("li", {}, h("span", { class: "read-mark" }), "reads ahead")] : [];
+    const list = h("ul", {}, ...keys, h("li", {}, h("span", { class: "stroke" }), "progress"), ...reads);
     return { element: row("states", [h("h3", {}, term("Tasks", MEANING))], list), draw: () => {} };
   };
-  return plans.length ? [{ key: used, make: legend }, ...plans] : [];
+  return plans.length ? [{ key: [used, readsAhead], make: legend }, ...plans] : [];
 }
 
 /** What the threads of one task do, as shares of each frame's time. */
@@ -70,6 +74,8 @@ class Lane implements Row {
     const faults = (last?.faults[index] ?? 0) - (first?.faults[index] ?? 0);
     const parts = this.overall().flatMap((share, i) => (share > 0 ? `${ACTIVITIES[i]?.name} ${whole(share)}` : []));
     if (faults > 0) parts.push(`${count(faults)} major faults`);
+    const ahead = (last?.readAhead[index] ?? 0) - (first?.readAhead[index] ?? 0);
+    if (ahead > 0) parts.push(`${count(ahead)} pages read ahead`);
     if (run.finished) parts.push(this.ending);
     const text = `${this.name}${this.runs.length > 1 ? ` in run ${run.name}` : ""}: ${parts.join(", ")}`;
     this.surface.element.ariaLabel = text;
@@ -120,6 +126,23 @@ class Lane implements Row {
     return this.shares(this.frames[0], this.frames.at(-1));
   }
 
+  /** Reads in most frames would only form a band. */
+  private paintReads(context: CanvasRenderingContext2D, x: (nanos: number) => number): void {
+    const { frames, index } = this;
+    const reads = frames.filter(
+      (frame, i) => (frame.readAhead[index] ?? 0) > (frames[i - 1]?.readAhead[index] ?? Infinity),
+    );
+    context.globalAlpha = 1;
+    context.fillStyle = colour("--ink");
+    context.beginPath();
+    for (const { nanos } of reads.length > MOST_READ_MARKS ? [] : reads) {
+      context.moveTo(x(nanos) - 4, 0);
+      context.lineTo(x(nanos) + 4, 0);
+      context.lineTo(x(nanos), 7);
+    }
+    context.fill();
+  }
+
   private paint(context: CanvasRenderingContext2D, width: number, height: number): void {
     const { frames, clock, index, run } = this;
     const x = xOf(clock, width);
@@ -138,6 +161,7 @@ class Lane implements Row {
         context.fillRect(left, y(bottom + share), right - left, y(bottom) - y(bottom + share));
       }
     }
+    this.paintReads(context, inside);
     // the number of accesses is known only if the task has made them all
     const accesses = run.film?.frames.at(-1)?.accesses[index];
     if (!run.finished || !this.isTask) return;

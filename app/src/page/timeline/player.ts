@@ -27,7 +27,7 @@ export class Player {
   private readonly pairs: { play: HTMLElement; menu: HTMLSelectElement }[] = [];
   private speed = 1;
   readonly next = button("Next decision", () => this.step(), { title: "Move to the next readahead decision" });
-  private readonly fetching = new Latest((why) => this.status.say(why, true));
+  private readonly fetching = new Latest((why, retry) => this.status.fail(why, retry));
   private request = 0;
 
   /** The decisions that follow a moment of a run. */

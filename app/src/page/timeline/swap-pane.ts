@@ -67,9 +67,9 @@ class Maps {
   );
   private readonly slider = h("input", { type: "range", min: "1", step: `${ROW}` });
   private readonly enlarging = h("label", { class: "row" }, "Enlarged slots", this.slider);
-  private readonly fetching = new Latest((why) => {
+  private readonly fetching = new Latest((why, retry) => {
     this.tools.ariaBusy = "false";
-    this.status.say(why, true);
+    this.status.fail(why, retry);
   });
   private maps = new Map<string, SwapMap>();
 

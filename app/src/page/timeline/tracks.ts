@@ -107,6 +107,17 @@ export const WINDOWS: Track = {
     ).map((series, task) => ({ ...series, since: (frame) => frame.decided[task] })),
 };
 
+export const AHEAD: Track = {
+  name: "Read ahead",
+  unit: "pages",
+  meaning:
+    "The pages that a task has read ahead, and that nobody has used yet. A task that keeps such a lead does not wait for the drive. Where the lead falls to 0, its next page is a miss. A lead that only grows is waste.",
+  kind: "level",
+  format: number,
+  series: (film, colours) => eachTask(film, colours, (task) => (frame) => frame.ahead[task] ?? 0),
+  matters: ({ frames }) => frames.some(({ ahead }) => sum(ahead) > 0),
+};
+
 export const HITS: Track = {
   name: "Hits earned",
   meaning:

@@ -47,6 +47,8 @@ export type Step = {
   b?: Parameters;
   pane?: string;
   cursor?: number;
+  /** The key of the setting that the step names. */
+  setting?: string;
   tell(a?: Finished, b?: Finished): string;
   look: string;
 };

@@ -1,7 +1,7 @@
 /** The banner of the guided tour, which sets the runs of each step. */
 import { type Finished, job, Latest, type Parameters } from "../api";
 import { button, h } from "../dom";
-import { Link } from "../link";
+import { step as historyStep, Link } from "../link";
 import type { Run } from "../run";
 import type { Step } from "./steps";
 import * as argument from "./steps";
@@ -29,7 +29,7 @@ const nameIn = ({ name, step }: Parameters) => (name === "2012" || (!name && ste
 
 function leave(): void {
   const state = new URLSearchParams(location.hash.slice(1));
-  for (const key of ["view", "tour.name", "tour.step"]) state.delete(key);
+  for (const key of ["view", "tour.name", "tour.step", "tour.ended"]) state.delete(key);
   location.hash = `${state}`;
 }
 
@@ -79,7 +79,7 @@ export class Tour {
     this.route.STEPS.findIndex((_, i) => `${i + 1}` === this.link.all().step),
   );
 
-  private ended = false;
+  private ended = "ended" in this.link.all();
   private runs: Run[] = [];
 
   /** The results of the steps' own settings, so that a step keeps its text when the visitor changes them. */
@@ -98,12 +98,17 @@ export class Tour {
       this.restore,
     );
     // A link that has runs keeps them, because its author may have changed a setting.
-    if (!new Link("a.").all().source) this.go(this.at);
+    if (!new Link("a.").all().source) this.enter(this.at, this.ended);
   }
 
   /** The tab that the current step points at. */
   get pane(): string | undefined {
     return this.step.pane;
+  }
+
+  /** The setting that it names. */
+  get setting(): string | undefined {
+    return this.step.setting;
   }
 
   private get step(): Step {
@@ -116,16 +121,24 @@ export class Tour {
 
   private go(to: number): void {
     const focused = document.activeElement;
-    this.at = to;
-    this.ended = false;
-    this.fetching.stop();
-    this.fetched = undefined;
-    this.link.replace({ name: this.name, step: `${to + 1}` });
-    this.stage.open(this.step.a, this.step.b, this.step.pane, this.step.cursor);
+    historyStep();
+    scrollTo(0, 0);
+    this.enter(to, false);
     if (focused === this.restore || (focused === this.back && to === 0)) this.next.focus();
   }
 
+  private enter(to: number, ended: boolean): void {
+    this.at = to;
+    this.ended = ended;
+    this.fetching.stop();
+    this.fetched = undefined;
+    this.link.replace({ name: this.name, step: `${to + 1}`, ...(ended && { ended: "on" }) });
+    this.stage.open(this.step.a, this.step.b, this.step.pane, this.step.cursor);
+  }
+
   private end(): void {
+    historyStep();
+    this.link.set("ended", "on");
     this.ended = true;
     this.show(this.runs);
     this.onward.querySelector("a")?.focus();

@@ -40,6 +40,7 @@ export const STEPS: Step[] = [
     title: "One lookup is not enough",
     a: TRAP,
     b: { ...TRAP, random: "1" },
+    setting: "random",
     tell: (a, b) =>
       "On a real drive, threads do not stay in step, so the scan soon misses twice while a single lookup still waits. That opens its " +
       `window. Several busy lookups rarely leave such a gap. With one seed, the scan takes ${time(a)} next to four lookups, and ${time(b)} next to one.`,

@@ -17,6 +17,7 @@ import io.faultline.protocol.observation.Observation;
 import io.faultline.study.chart.Palette;
 import io.faultline.study.events.WindowStory;
 import io.faultline.study.report.Cast;
+import io.faultline.study.runs.SingleRun;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,6 +59,8 @@ final class Camera implements MachineObserver {
    * @param held requests of each device, times the nanoseconds for which it held them
    * @param busy nanoseconds, by lane and activity
    * @param faults major faults of each task
+   * @param readAhead the pages that each task has read ahead
+   * @param ahead those of them that wait for their use now
    * @param some nanoseconds in which some thread was stalled on memory
    * @param full nanoseconds in which all threads with work were
    * @param spun nanoseconds for which CPUs spun, by lock class
@@ -73,6 +76,8 @@ final class Camera implements MachineObserver {
       long[][] busy,
       long[] accesses,
       long[] faults,
+      long[] readAhead,
+      long[] ahead,
       long some,
       long full,
       long[] spun,
@@ -143,6 +148,15 @@ final class Camera implements MachineObserver {
     devices = Cast.inOrder(this.experiment.devices().stream().map(DeviceSpec::name).toList());
     held = new long[devices.size()];
     holds = new int[experiment.devices().size()];
+  }
+
+  /** Repeats a run up to the end of a range, and returns the complete film of that range. */
+  static Film film(Experiment experiment, long from, long to, int firstSlot) {
+    List<Film> films = new ArrayList<>();
+    new SingleRun(experiment)
+        .watchedBy(new Camera(experiment, from, to, firstSlot, films::add))
+        .runForObserver();
+    return films.get(films.size() - 1);
   }
 
   private boolean isWhole() {
@@ -238,6 +252,8 @@ final class Camera implements MachineObserver {
             threads.busy(),
             threads.sums(TaskRecord::accesses),
             threads.sums(TaskRecord::majorFaults),
+            threads.sumsOfThreads(seen::readAhead),
+            threads.sumsOfThreads(seen::awaitingUse),
             nanos == 0 ? 0 : seen.someNanos(nanos),
             nanos == 0 ? 0 : seen.fullNanos(nanos),
             Arrays.stream(LockClass.values())

@@ -1,7 +1,6 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.serve.Folders.Entry;
-import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,13 +23,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * What the menu offers: saved results, and the experiments and recordings that the server will run.
- * An experiment with errors is listed apart. These are read in the background, and again only when
- * their file has changed.
+ * A file that cannot be opened is listed apart, with the reason. These are read in the background,
+ * and again only when their file has changed.
  */
 final class Catalogue implements AutoCloseable {
 
@@ -40,10 +39,6 @@ final class Catalogue implements AutoCloseable {
   private static final long LARGEST_CHECKED = 16 << 20;
 
   private static final int LONGEST_DESCRIPTION = 200;
-
-  /** The keys of a sweep, a suite and a curve, whose files end in .conf too. */
-  private static final Pattern OTHER_DEFINITION =
-      Pattern.compile("(?m)^\\h*(axes|experiment|workloads|curve)\\h*[.=:{+]");
 
   /** The description of a file as it was at some time. It fails if the file cannot be run. */
   private record Check(long modified, long bytes, Future<String> description) {}
@@ -70,7 +65,7 @@ final class Catalogue implements AutoCloseable {
           new Entry(kind, name, Presets.description(name)),
           reader.submit(() -> limits.check(Presets.read(name))));
     }
-    for (String name : BundledMaps.names()) {
+    for (String name : ServedCurve.BUNDLED_MAPS) {
       bundled.put(
           new Entry(FinishedWork.MAP, name, CurvePlan.BUNDLED.description(name)),
           CompletableFuture.completedFuture(name));
@@ -121,11 +116,13 @@ final class Catalogue implements AutoCloseable {
 
   private static boolean isChecked(Entry entry) {
     File file = file(entry);
-    return file.isFile() && file.length() <= LARGEST_CHECKED && isInput(entry);
+    return file.isFile()
+        && isInput(entry)
+        && (file.length() <= LARGEST_CHECKED || entry.kind().equals("experiment"));
   }
 
   private static boolean isInput(Entry entry) {
-    return entry.kind().equals("experiment") || entry.kind().equals("trace") || isRecording(entry);
+    return List.of("experiment", "trace", "recording", ServedCurve.KIND).contains(entry.kind());
   }
 
   private static boolean isRecording(Entry entry) {
@@ -166,23 +163,21 @@ final class Catalogue implements AutoCloseable {
       if (!entry.kind().equals("trace")) {
         files.remove(entry.source()); // The mistake may be in a file that it includes.
       }
-      return refused.getCause() instanceof ConfigError && isMeantAsExperiment(entry)
-          ? Optional.of(
-              new Entry("invalid", entry.source(), "Correct this file, and then reload the page."))
-          : Optional.empty();
+      Throwable why = Objects.requireNonNullElse(refused.getCause(), refused);
+      // Any text may look like a trace, but only a real one exceeds a limit.
+      return entry.kind().equals("trace")
+              && !(why instanceof Refusal)
+              && !GuardedReading.isInput(file(entry).toPath())
+          ? Optional.empty()
+          : Optional.of(new Entry("invalid", entry.source(), reason(why)));
     }
   }
 
-  /** The text is searched, because it may not parse. */
-  private boolean isMeantAsExperiment(Entry entry) {
-    try {
-      return entry.kind().equals("experiment")
-          && !OTHER_DEFINITION
-              .matcher(ExperimentReader.textOf(folders.path(entry.source())))
-              .find();
-    } catch (ConfigError | Refusal unreadable) {
-      return false;
-    }
+  /** The menu names no hidden file, even if a served one does. */
+  private static String reason(Throwable why) {
+    return why instanceof Refusal refusal && refusal.status == Refusal.FORBIDDEN
+        ? "it uses a file that is missing, hidden or outside the served directories"
+        : String.valueOf(why.getMessage());
   }
 
   /** The comment that an experiment begins with, or else what it consists of. */
@@ -190,6 +185,11 @@ final class Catalogue implements AutoCloseable {
     if (isRecording(entry)) {
       Recordings.validation(entry.source(), folders, limits); // Only its refusal matters here.
       return unread(entry);
+    }
+    if (entry.kind().equals(ServedCurve.KIND)) {
+      ServedCurve curve = ServedCurve.of(entry.source(), folders);
+      curve.check();
+      return curve.plan().title().isEmpty() ? unread(entry) : curve.plan().title();
     }
     Experiment experiment = Choice.reader(entry.source(), folders).read();
     limits.check(experiment);
@@ -218,6 +218,7 @@ final class Catalogue implements AutoCloseable {
     return switch (entry.kind()) {
       case "trace" -> "A recorded program.";
       case "experiment" -> "An experiment.";
+      case ServedCurve.KIND -> "A curve file. Its runs are made when you open it.";
       case "recording" -> "A recording of a real kernel.";
       case "unfinished" -> "A sweep that is running or was interrupted.";
       default -> "A saved " + entry.kind() + ".";

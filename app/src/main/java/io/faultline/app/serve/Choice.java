@@ -1,5 +1,7 @@
 package io.faultline.app.serve;
 
+import com.typesafe.config.ConfigFactory;
+import io.faultline.app.serve.EditedTexts.Text;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -12,25 +14,35 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a visitor has picked, and how they have changed its settings.
  *
  * @param command what gives this run, typed where the server was started
+ * @param file null unless the command needs a file that the visitor has to save first
+ * @param traits what it was made from, and then the visitor's changes, in words
  * @param version see {@link Versions}
  */
-record Choice(ExperimentReader reader, Experiment experiment, String command, String version) {
-
-  /** A cell of a map has no file of its own, so the page offers its experiment under this name. */
-  private static final String CELL_FILE = "cell.conf";
+record Choice(
+    ExperimentReader reader,
+    Experiment experiment,
+    String command,
+    @Nullable Text file,
+    List<String> traits,
+    String version) {
 
   /** The experiment in the directory of a run or a recording. */
   static final String SAVED_FILE = "experiment.conf";
 
   Choice(ExperimentReader reader, String command) {
-    this(reader, reader.read(), command, "");
+    this(reader, reader.read(), command, null, List.of(reader.name()), "");
   }
 
   /**
@@ -43,18 +55,51 @@ record Choice(ExperimentReader reader, Experiment experiment, String command, St
     settings.refuseUnknownValues();
     Draft result = settings.result();
     limits.check(result.experiment());
+    String named = parameters.apply("source").orElse("");
+    boolean ofCell = parameters.apply("cell").isPresent();
+    Text edited = !ofCell && EditedTexts.isSource(named) ? folders.edited().get(named) : null;
+    String origin =
+        ofCell ? parameters.apply("side").orElse("cell") : edited == null ? named : edited.path();
+    Text file = ofCell ? fileOfCell(origin, result.experiment()) : edited;
     List<String> words = new ArrayList<>(List.of("faultline", "run"));
-    if (parameters.apply("cell").isPresent()) {
-      words.add(CELL_FILE);
-    } else {
-      words.add(source(parameters.apply("source").orElse(""), folders));
+    words.add(file == null ? source(named, folders) : file.path());
+    if (!ofCell) {
       result.assignments().forEach(assignment -> Collections.addAll(words, "--set", assignment));
     }
     if (!result.experiment().userClasses().isEmpty()) {
       OwnClasses.classPath().ifPresent(path -> Collections.addAll(words, "--class-path", path));
     }
     return new Choice(
-        result.reader(), result.experiment(), ShellWords.line(words), settings.version());
+        result.reader(),
+        result.experiment(),
+        ShellWords.line(words),
+        file,
+        Stream.concat(Stream.of(origin), settings.changes().stream()).toList(),
+        settings.version());
+  }
+
+  /** A cell has no file of its own. The name of this one tells it from those of other cells. */
+  private static Text fileOfCell(String side, Experiment experiment) {
+    String word =
+        side.toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9]+", "-")
+            .replaceFirst("(?<=.{24}).*", "");
+    return new Text(
+        ("cell-" + word + "-" + experiment.sha256().substring(0, 4) + ".conf")
+            .replaceAll("-+", "-"),
+        experiment.render());
+  }
+
+  /** The experiment, key by key. */
+  Map<String, String> keys() {
+    Map<String, String> keys = new TreeMap<>();
+    ConfigFactory.parseString(experiment.render())
+        .entrySet()
+        .forEach(
+            key ->
+                keys.put(
+                    key.getKey().replace("\"", ""), String.valueOf(key.getValue().unwrapped())));
+    return keys;
   }
 
   /** The settings that apply to a request. A value that is not offered is ignored. */
@@ -68,13 +113,13 @@ record Choice(ExperimentReader reader, Experiment experiment, String command, St
     String named = parameters.apply("source").orElse("");
     return parameters
         .apply("cell")
-        .map(cell -> MapJobs.reader(named, cell, folders))
+        .map(cell -> StoredRuns.reader(named, cell, folders))
         .orElseGet(() -> reader(source(named, folders), folders));
   }
 
   /** The directory of a run stands for its experiment. */
   static String source(String named, Folders folders) {
-    if (!named.contains("/") || SuiteRows.has(named, folders)) {
+    if (!named.contains("/") || EditedTexts.isSource(named) || SuiteRows.has(named, folders)) {
       return named;
     }
     Path path = folders.path(named);
@@ -82,6 +127,9 @@ record Choice(ExperimentReader reader, Experiment experiment, String command, St
   }
 
   static ExperimentReader reader(String source, Folders folders) {
+    if (EditedTexts.isSource(source)) {
+      return EditedTexts.reader(folders.edited().get(source), folders);
+    }
     if (!source.contains("/")) {
       return preset(source);
     }

@@ -134,9 +134,7 @@ final class CurveCells implements MapSource {
             ExperimentReader.text(
                 map.experiment(), StoredText.checked(saved.path("definition").asText())));
     for (Map.Entry<String, String> setting : place.settings().entrySet()) {
-      reader =
-          reader.set(
-              StoredText.checked(setting.getKey()) + "=" + StoredText.checked(setting.getValue()));
+      reader = reader.set(StoredText.checked(setting.getKey(), setting.getValue()));
     }
     ExperimentReader seeded = reader.seed(seed);
     reader =

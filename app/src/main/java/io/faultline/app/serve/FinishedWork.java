@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * What a command has left in a directory.
  *
  * @param content its JSON; of a sweep a {@link Table}, or its progress if it is unfinished; of a
- *     recording or a map its source, for {@link Recordings} or {@link MapJobs}
+ *     recording, a map or a curve file its source, for the job that makes it
  */
 record FinishedWork(String kind, Object content) {
 
@@ -42,8 +42,9 @@ record FinishedWork(String kind, Object content) {
   private static final long MOST_BYTES = 64 << 20;
 
   static FinishedWork read(String source, Folders folders) {
-    if (BundledMaps.has(source)) {
-      return new FinishedWork(MAP, source);
+    if (ServedCurve.isSource(source, folders)) {
+      return new FinishedWork(
+          ServedCurve.of(source, folders).plan().isMap() ? MAP : ServedCurve.KIND, source);
     }
     Path directory = folders.path(source);
     Folders.Work work =

@@ -1,6 +1,8 @@
 package io.faultline.app.serve;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.hocon.HoconFile;
 import io.faultline.study.output.Failures;
 import io.faultline.trace.Traces;
 import io.faultline.validation.record.TimedRecording;
@@ -18,7 +20,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The folders that were named: what there is to open in them, and that nothing else is read. */
@@ -41,6 +45,10 @@ final class Folders {
       this.file = file;
     }
 
+    boolean isSweep() {
+      return this == SWEEP || this == UNFINISHED;
+    }
+
     String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -53,6 +61,11 @@ final class Folders {
    */
   record Entry(String kind, String source, String description) {}
 
+  /** The other names that people and their editors give an experiment. */
+  private static final Pattern OTHER_ENDING =
+      Pattern.compile("(?i)[^.]*|.*\\.(txt|hocon|cfg|config|cnf|ini)");
+
+  private static final int SHORT_BYTES = 256 << 10;
   private static final int DEPTH = 3;
   private static final int MOST_LOOKED_AT = 2000;
   private static final int MOST_SWEEPS_KEPT = 8;
@@ -61,6 +74,7 @@ final class Folders {
   private final List<Path> roots = new ArrayList<>();
 
   private final Boundary boundary = new Boundary();
+  private final EditedTexts edited = new EditedTexts();
 
   /** The one that was asked for last comes last. */
   private final Map<Path, SoftReference<ServedSweep>> sweeps = new LinkedHashMap<>();
@@ -85,6 +99,16 @@ final class Folders {
 
   private static boolean climbs(Path path) {
     return List.of(path.toString().split("/", -1)).contains("..");
+  }
+
+  /** The texts that stand in for files of these folders. */
+  EditedTexts edited() {
+    return edited;
+  }
+
+  /** The source of a new file with this name, which belongs in the first folder. */
+  String placeFor(String name) {
+    return source(roots.isEmpty() ? Path.of(name) : roots.get(0).resolve(name));
   }
 
   /** The file or directory that a request names. */
@@ -164,8 +188,32 @@ final class Folders {
             Optional.of(path)
                 .filter(each -> isInside(each) && Files.isDirectory(each))
                 .flatMap(this::workIn)
-                .filter(work -> work == Work.SWEEP || work == Work.UNFINISHED)
+                .filter(Work::isSweep)
                 .map(Work::word));
+  }
+
+  /** By source: a text that changes when a file does. It opens no experiment and no trace. */
+  Map<String, String> stamps() {
+    Map<String, String> stamps = new TreeMap<>();
+    for (Path path :
+        roots.stream().flatMap(root -> search(root).stream()).filter(this::isInside).toList()) {
+      if (Files.isRegularFile(path)) {
+        stamps.put(source(path), stamp(path));
+      } else {
+        // A page follows the rows of a sweep by itself.
+        workIn(path)
+            .ifPresent(
+                work ->
+                    stamps.put(
+                        source(path),
+                        work.isSweep() ? work.word() : stamp(path.resolve(work.file))));
+      }
+    }
+    return stamps;
+  }
+
+  private static String stamp(Path file) {
+    return file.toFile().lastModified() + " " + file.toFile().length();
   }
 
   private List<Entry> entries(Function<Path, Optional<String>> kinds) {
@@ -216,13 +264,26 @@ final class Folders {
                       ? FinishedWork.MAP
                       : work.word());
     }
-    if (path.toString().endsWith(".conf")) {
+    if (HoconFile.hasExtension(path.toString())) {
+      return Optional.of(ServedCurve.isIn(shortText(path)) ? ServedCurve.KIND : "experiment");
+    }
+    if (OTHER_ENDING.matcher(String.valueOf(path.getFileName())).matches()
+        && GuardedReading.looksLikeInput(shortText(path))) {
       return Optional.of("experiment");
     }
     // prose such as "Linux 7.3: readahead" looks like a line of perf script
     return !path.toString().endsWith(".md") && Traces.recognises(path)
         ? Optional.of("trace")
         : Optional.empty();
+  }
+
+  /** Empty for a file that is long or is no text. */
+  private static String shortText(Path file) {
+    try {
+      return file.toFile().length() > SHORT_BYTES ? "" : ExperimentReader.textOf(file);
+    } catch (ConfigError unreadable) {
+      return "";
+    }
   }
 
   /** With a slash, so that it is taken for no preset and no option. */

@@ -4,6 +4,7 @@ import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.MediaTypes;
+import io.faultline.config.hocon.InputLimits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,11 +20,15 @@ record Gate(String host, Token token) {
   /** A foreign name may have been made to lead here; an address in digits cannot. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}|\\[[0-9a-f:.]+]");
 
-  /** The only path that takes a request body. */
+  // Only these two paths take a request body.
   static final String POSTED = "/api/advise";
+  static final String EDITED = "/api/edited";
 
   /** In bytes. The output of {@code sysctl -a} has about a tenth of it. */
   static final int LARGEST_BODY = 1 << 20;
+
+  /** JSON may need two bytes for one of an edited text. */
+  private static final int LARGEST_EDITED = 2 * InputLimits.MOST_BYTES;
 
   static boolean isForApi(HttpRequest request) {
     return request.getUri().path().startsWith("/api/");
@@ -66,7 +71,7 @@ record Gate(String host, Token token) {
           "The token is missing, or the server has a new one. Open the address that faultline serve"
               + " printed, or send its token in the header 'Authorization: Bearer TOKEN'.");
     }
-    if (request.getUri().path().equals(POSTED)) {
+    if (List.of(POSTED, EDITED).contains(request.getUri().path())) {
       checkPost(request);
     } else if (!request.method().equals(HttpMethods.GET)) {
       throw new Refusal(Refusal.WRONG, "only GET requests are supported at this path");
@@ -86,7 +91,11 @@ record Gate(String host, Token token) {
             .entity()
             .getContentLengthOption()
             .orElseThrow(() -> new Refusal(Refusal.NO_LENGTH, "a Content-Length is required"));
-    if (bytes > LARGEST_BODY) {
+    if (request.getUri().path().equals(EDITED)) {
+      if (bytes > LARGEST_EDITED) {
+        throw EditedTexts.tooLarge();
+      }
+    } else if (bytes > LARGEST_BODY) {
       throw new Refusal(
           Refusal.TOO_LARGE,
           "a question with its pasted text may have at most 1 MiB; paste only a part");

@@ -3,6 +3,7 @@ package io.faultline.app.serve;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.hocon.HoconFile;
+import io.faultline.config.hocon.InputLimits;
 import io.faultline.study.output.Failures;
 import io.faultline.trace.TraceError;
 import io.faultline.trace.Traces;
@@ -86,6 +87,12 @@ final class GuardedReading {
             .toList();
     for (Path file : unknown()) {
       if (named.isEmpty() || named.contains(file)) {
+        if (HoconFile.hasExtension(file.toString())
+            && file.toFile().length() > InputLimits.MOST_BYTES) {
+          throw new ConfigError(
+              Failures.oneLine(file.toString()) + ": " + EditedTexts.tooLarge().getMessage(),
+              wrong);
+        }
         throw new ConfigError(
             Failures.oneLine(file.toString())
                 + " is not a valid experiment or trace. The web UI does not quote such a file,"
@@ -99,10 +106,16 @@ final class GuardedReading {
     return opened.stream().filter(file -> Files.isRegularFile(file) && !isInput(file)).toList();
   }
 
-  private static boolean isInput(Path file) {
+  /** Whether a text has the keys of an experiment, a sweep or a curve. */
+  static boolean looksLikeInput(String text) {
+    return EXPERIMENT.matcher(text).find();
+  }
+
+  /** Whether a file may be quoted. */
+  static boolean isInput(Path file) {
     try {
       return HoconFile.hasExtension(file.toString())
-          ? EXPERIMENT.matcher(ExperimentReader.textOf(file)).find()
+          ? looksLikeInput(ExperimentReader.textOf(file))
           : TRACE_NAME.matcher(file.toString()).matches() && Traces.recognises(file);
     } catch (ConfigError unreadable) {
       return false;

@@ -1,6 +1,5 @@
 package io.faultline.app.serve;
 
-import com.typesafe.config.ConfigFactory;
 import io.faultline.config.Experiment;
 import io.faultline.config.UnwrittenMemory;
 import io.faultline.config.grid.Sampling;
@@ -43,6 +42,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the page has machines run for. */
 final class Jobs {
@@ -61,6 +61,7 @@ final class Jobs {
    * A run that is over.
    *
    * @param heuristicNote the one of the headline's sentences that a comparison shows too, or empty
+   * @param file see {@link Choice#file}
    * @param settings the experiment, key by key
    */
   record Finished(
@@ -72,6 +73,7 @@ final class Jobs {
       List<WindowStory.Episode> episodes,
       boolean toldAll,
       String command,
+      EditedTexts.@Nullable Text file,
       String experiment,
       Map<String, String> settings,
       List<Cure> cures) {}
@@ -117,14 +119,6 @@ final class Jobs {
       Experiment experiment = choice.experiment();
       Camera camera = new Camera(experiment, progress::accept);
       Summary summary = finish(new SingleRun(experiment).watchedBy(camera), choice).summary();
-      String text = experiment.render();
-      Map<String, String> settings = new TreeMap<>();
-      ConfigFactory.parseString(text)
-          .entrySet()
-          .forEach(
-              key ->
-                  settings.put(
-                      key.getKey().replace("\"", ""), String.valueOf(key.getValue().unwrapped())));
       return new Finished(
           summary,
           Headline.of(summary),
@@ -141,8 +135,9 @@ final class Jobs {
           camera.episodes(),
           camera.toldAll(),
           choice.command(),
-          text,
-          settings,
+          choice.file(),
+          experiment.render(),
+          choice.keys(),
           Cure.ofScatteredReaders(experiment, summary));
     };
   }
@@ -152,14 +147,7 @@ final class Jobs {
     if (from < 0 || to <= from) {
       throw new Refusal(Refusal.WRONG, "from must be at least 0 and less than to");
     }
-    return progress -> {
-      List<Camera.Film> films = new ArrayList<>();
-      Experiment experiment = choice.experiment();
-      new SingleRun(experiment)
-          .watchedBy(new Camera(experiment, from, to, firstSlot, films::add))
-          .runForObserver();
-      return films.get(0);
-    };
+    return progress -> Camera.film(choice.experiment(), from, to, firstSlot);
   }
 
   /** {@code report.html}, as {@code run --out} writes it. */
@@ -244,8 +232,7 @@ final class Jobs {
               new ComparedTables(result.asking(COMPARED), compared(result), false)
                   .document()
                   .blocks());
-      Block commands = new Block.Listing("A: " + one.command() + "\nB: " + other.command(), true);
-      blocks.set(0, Block.Section.of(blocks.get(0), commands));
+      blocks.set(0, Block.Section.of(blocks.get(0), new Sides(one, other).block()));
       return ComparisonPage.of(result, new Document(blocks));
     };
   }
@@ -276,10 +263,11 @@ final class Jobs {
   private static Measurements measure(
       Choice one, Choice other, List<String> metrics, ResultCache cache)
       throws InterruptedException {
+    List<String> names = new Sides(one, other).names();
     List<Combination> combinations =
         List.of(
-            new Combination(Map.of("run", "A"), one.experiment()),
-            new Combination(Map.of("run", "B"), other.experiment()));
+            new Combination(Map.of("run", names.get(0)), one.experiment()),
+            new Combination(Map.of("run", names.get(1)), other.experiment()));
     try (cache) {
       Runner runner = Runner.within(1).caching(cache);
       WorkloadRuns runs =

@@ -6,6 +6,7 @@ import io.faultline.actors.workload.TaskRecord;
 import io.faultline.study.report.Cast;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -62,9 +63,13 @@ final class Lanes {
 
   /** The sum of a count over the threads of each part. */
   long[] sums(ToLongFunction<TaskRecord> count) {
+    return sumsOfThreads(thread -> view.record(thread).map(count::applyAsLong).orElse(0L));
+  }
+
+  long[] sumsOfThreads(IntToLongFunction count) {
     long[] sums = new long[tasks.size()];
     for (int thread = 0; thread < view.threads(); thread++) {
-      sums[laneOfThread[thread]] += view.record(thread).map(count::applyAsLong).orElse(0L);
+      sums[laneOfThread[thread]] += count.applyAsLong(thread);
     }
     return sums;
   }

@@ -1,8 +1,6 @@
 package io.faultline.app.serve;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.faultline.config.Experiment;
-import io.faultline.config.ExperimentReader;
 import io.faultline.config.grid.Axis.Value;
 import io.faultline.study.fault.TypicalFault;
 import io.faultline.study.fault.TypicalFault.Sign;
@@ -11,15 +9,14 @@ import io.faultline.study.map.RatioMap;
 import io.faultline.study.map.RatioMap.Cell;
 import io.faultline.study.map.RatioMap.Panel;
 import io.faultline.study.metrics.LossCause;
-import io.faultline.study.output.Json;
 import io.faultline.study.output.Unfinished;
 import io.faultline.study.runs.ResultCache;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -27,6 +24,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +36,65 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
    * A map as the page shows it. The first sentence is the answer.
    *
    * @param fitted the figure for the visitor's window, while {@code svg} is that for a file
+   * @param cells their names, by their positions
    */
-  record Drawn(List<String> sentences, String evidence, String fitted, String svg, String csv) {}
+  record Drawn(
+      List<String> sentences,
+      String evidence,
+      String fitted,
+      String svg,
+      String csv,
+      Map<String, String> cells) {}
+
+  /** A cell of a map. Its name stays the same when a sweep grows, but its position does not. */
+  private record Place(RatioMap map, int ofPanel, Cell cell) {
+
+    static Stream<Place> all(RatioMap map) {
+      return IntStream.range(0, map.panels().size())
+          .boxed()
+          .flatMap(
+              panel ->
+                  map.panels().get(panel).cells().stream()
+                      .map(cell -> new Place(map, panel, cell)));
+    }
+
+    Panel panel() {
+      return map.panels().get(ofPanel);
+    }
+
+    String position() {
+      return ofPanel + "." + cell.x() + "." + cell.y();
+    }
+
+    /** Its side and its two values, and then the further settings of its panel. */
+    private List<String> names() {
+      List<String> names =
+          new ArrayList<>(
+              List.of(
+                  panel().second().name(),
+                  map.xAxis().values().get(cell.x()).name(),
+                  map.yAxis().values().get(cell.y()).name()));
+      for (int i = 0; i < map.further().size(); i++) {
+        names.add(map.further().get(i).name() + "=" + panel().further().get(i).name());
+      }
+      return names;
+    }
+
+    String name() {
+      return Streams.json(names());
+    }
+
+    /** An axis that had one value is in no name, but it makes panels once it has a second. */
+    boolean isMeantBy(String wanted) {
+      if (!wanted.startsWith("[")) {
+        return wanted.equals(position());
+      }
+      List<String> linked = StoredRuns.names(wanted);
+      return linked.size() >= 3
+          && linked.subList(0, 3).equals(names().subList(0, 3))
+          && names().containsAll(linked);
+    }
+  }
 
   /**
    * A typical run of a cell.
@@ -46,6 +102,7 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
    * @param sentence what to see in the fault
    * @param context the cell's figures, and what the runs are
    * @param runs the parameters of run A, which is the first side, and of run B
+   * @param cell its name
    * @param shown the run that has the fault
    * @param fault null if that run has no swap fault
    */
@@ -53,10 +110,14 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
       String sentence,
       String context,
       List<Map<String, String>> runs,
+      String cell,
+      long seed,
       String shown,
       TypicalFault.@Nullable Found fault) {}
 
-  private static final Pattern POSITION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+  static final int USUAL_COLUMNS = 4;
+
+  private static final Pattern POSITION = Pattern.compile("\\d{1,4}(\\.\\d{1,4}){2}");
   private static final Pattern OF_TASK = Pattern.compile("tasks\\.([^.]+\\.[^.]+)\\.");
 
   Jobs.Job map(UnaryOperator<String> parameters, String inARow) {
@@ -66,6 +127,7 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
     int panelsInARow = Integer.parseInt(inARow);
     return with(
         parameters,
+        panelsInARow,
         source -> {
           MapSource.Noted noted = source.map(parameters);
           RatioMap map = noted.map();
@@ -87,47 +149,56 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
                   noted.evidence().line(),
                   MapFigure.svg(map, noted.evidence(), panelsInARow),
                   MapFigure.svg(map, noted.evidence()),
-                  noted.csv());
+                  noted.csv(),
+                  Place.all(map).collect(Collectors.toMap(Place::position, Place::name)));
           return progress -> drawn;
         });
   }
 
-  Jobs.Job cell(UnaryOperator<String> parameters) {
-    Matcher position = POSITION.matcher(parameters.apply("cell"));
-    if (!position.matches()) {
-      throw new Refusal(Refusal.WRONG, "cell must be PANEL.X.Y, such as 0.2.1");
+  /** Takes the seed of a link, so that the link keeps its meaning when a sweep gets more seeds. */
+  Jobs.Job cell(UnaryOperator<String> parameters, OptionalLong seed) {
+    String wanted = parameters.apply("cell");
+    if (!POSITION.matcher(wanted).matches() && !wanted.startsWith("[")) {
+      throw new Refusal(
+          Refusal.WRONG, "cell must be PANEL.X.Y, such as 0.2.1, or the name of a cell");
     }
-    int[] at =
-        Arrays.stream(position.group().split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
     return with(
         parameters,
+        USUAL_COLUMNS,
         source -> {
           RatioMap map = source.map(parameters).map();
-          if (at[0] >= map.panels().size()
-              || at[1] >= map.xAxis().values().size()
-              || at[2] >= map.yAxis().values().size()) {
-            throw MapSource.noSuchCell();
-          }
-          Panel panel = map.panels().get(at[0]);
-          return example(parameters.apply("source"), source, map, panel, panel.cell(at[1], at[2]));
+          Place place =
+              Place.all(map)
+                  .filter(each -> each.isMeantBy(wanted))
+                  .findFirst()
+                  .orElseThrow(MapSource::noSuchCell);
+          return example(parameters.apply("source"), source, place, seed);
         });
   }
 
   /** Saved results are read at once, so that a mistake is refused before any job starts. */
-  private Jobs.Job with(UnaryOperator<String> parameters, Function<MapSource, Jobs.Job> job) {
+  private Jobs.Job with(
+      UnaryOperator<String> parameters, int panelsInARow, Function<MapSource, Jobs.Job> job) {
     String source = parameters.apply("source");
-    return BundledMaps.isPending(source)
-        ? BundledMaps.computing(
-            source, limits, caches.get(), () -> job.apply(MapSource.of(source, folders)))
+    return ServedCurve.isSource(source, folders)
+        ? new CurveJobs(limits, caches)
+            .with(
+                ServedCurve.of(source, folders),
+                panelsInARow,
+                curve -> job.apply(new CurveCells(source, curve, folders)))
         : job.apply(MapSource.of(source, folders));
   }
 
-  private Jobs.Job example(String name, MapSource source, RatioMap map, Panel panel, Cell cell) {
-    Long seed = cell.typicalSeed();
-    if (seed == null) {
+  private Jobs.Job example(String name, MapSource source, Place place, OptionalLong linked) {
+    RatioMap map = place.map();
+    Panel panel = place.panel();
+    Cell cell = place.cell();
+    Long typical = cell.typicalSeed();
+    if (typical == null) {
       throw new Refusal(
           Refusal.WRONG, Objects.requireNonNullElse(cell.note(), "this cell has no runs"));
     }
+    long seed = linked.orElse(typical);
     Value x = map.xAxis().values().get(cell.x());
     Value y = map.yAxis().values().get(cell.y());
     List<List<String>> sides =
@@ -148,14 +219,17 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
     Experiment winner = cell.verdict().isLoss() ? read.apply(secondLoses ? 0 : 1) : loser;
     Matcher task = OF_TASK.matcher(map.metric());
     String context =
-        "%s Run A is “%s” and run B is “%s”, both with the typical seed %s."
+        "%s Run A is “%s” and run B is “%s”, both with the %sseed %s."
             .formatted(
                 MapFigure.sentence(map, panel, cell),
                 panel.first().name(),
                 panel.second().name(),
+                seed == typical ? "typical " : "",
                 seed);
     List<Map<String, String>> runs =
-        sides.stream().map(names -> Map.of("source", name, "cell", text(names, seed))).toList();
+        List.of(
+            StoredRuns.parameters(name, sides.get(0), seed, panel.first().name()),
+            StoredRuns.parameters(name, sides.get(1), seed, panel.second().name()));
     return progress -> {
       // A sweep need not have kept the counts from which a cause is derived.
       Optional<LossCause> replayed =
@@ -180,7 +254,8 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
           fault
               .map(found -> "Run " + shown + ": " + found.sentence())
               .orElse("Run " + shown + " has no swap fault to follow.");
-      return new Example(sentence, context + ofSeed, runs, shown, fault.orElse(null));
+      return new Example(
+          sentence, context + ofSeed, runs, place.name(), seed, shown, fault.orElse(null));
     };
   }
 
@@ -194,27 +269,5 @@ record MapJobs(Folders folders, Limits limits, Supplier<ResultCache> caches) {
           case SCATTERED_PAGES -> Set.of(Sign.FOREIGN_NEIGHBORS, Sign.DISTANT_SLOT);
           case BORROWED_HITS -> Set.of(Sign.BORROWED_HITS);
         };
-  }
-
-  /** A run's parameter {@code cell} is a JSON list of the names of its side, and then its seed. */
-  private static String text(List<String> names, long seed) {
-    List<String> all = new ArrayList<>(names);
-    all.add(String.valueOf(seed));
-    return Streams.json(all);
-  }
-
-  /** The experiment of a run with that parameter. */
-  static ExperimentReader reader(String source, String cell, Folders folders) {
-    List<String> all = new ArrayList<>();
-    try {
-      Json.STRICT.readTree(cell).forEach(name -> all.add(name.asText()));
-    } catch (JsonProcessingException e) {
-      throw MapSource.noSuchCell();
-    }
-    String seed = all.isEmpty() ? "" : all.remove(all.size() - 1);
-    if (!seed.matches("-?[0-9]{1,18}")) {
-      throw MapSource.noSuchCell();
-    }
-    return MapSource.of(source, folders).reader(all, Long.parseLong(seed));
   }
 }

@@ -1,6 +1,5 @@
 package io.faultline.app.serve;
 
-import io.faultline.config.ExperimentReader;
 import io.faultline.config.grid.Axis.Value;
 import io.faultline.study.map.RatioMap;
 import io.faultline.study.output.Evidence;
@@ -10,7 +9,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Results that make a map, with the experiments behind its cells. */
-interface MapSource {
+interface MapSource extends StoredRuns {
 
   /**
    * A map with what a reader must know of its runs.
@@ -19,10 +18,12 @@ interface MapSource {
    */
   record Noted(RatioMap map, Evidence evidence, List<String> notes, String csv) {}
 
-  /** The results in a served directory, or a bundled map that has been computed. */
+  /** The results in a served directory, or those of a curve that has been computed. */
   static MapSource of(String source, Folders folders) {
-    if (BundledMaps.has(source)) {
-      return BundledMaps.computed(source, folders);
+    if (ServedCurve.isSource(source, folders)) {
+      return CurveJobs.computed(ServedCurve.of(source, folders))
+          .map(curve -> new CurveCells(source, curve, folders))
+          .orElseThrow(() -> new Refusal(Refusal.UNKNOWN, "open the map first, and choose a cell"));
     }
     Path directory = folders.path(source);
     Folders.Work work = folders.workIn(directory).orElseThrow(() -> none(source));
@@ -50,7 +51,4 @@ interface MapSource {
 
   /** Names one side of a cell in a way that stays valid when a sweep grows. */
   List<String> names(List<Value> place);
-
-  /** The experiment that has those {@link #names}. It reads no file outside the served ones. */
-  ExperimentReader reader(List<String> names, long seed);
 }

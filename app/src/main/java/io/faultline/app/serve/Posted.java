@@ -39,19 +39,24 @@ record Posted(
 
   /** Throws a {@link Refusal} if it is no question. */
   static Posted read(HttpEntity body) {
+    return read(body, Posted.class, "source, goal, process, maxPressure and files");
+  }
+
+  /** The same for the body of any request. */
+  static <T> T read(HttpEntity body, Class<T> type, String keys) {
     if (!(body instanceof HttpEntity.Strict whole)) {
       throw new Refusal(Refusal.TOO_SLOW, "the request body did not arrive in time");
     }
-    Posted posted;
+    T posted;
     try {
-      posted = JSON.readValue(whole.getData().toArray(), Posted.class);
+      posted = JSON.readValue(whole.getData().toArray(), type);
     } catch (IOException e) {
       posted = null;
     }
     if (posted == null) {
       throw new Refusal(
           Refusal.WRONG,
-          "the body must be a JSON object with the keys source, goal, process, maxPressure and files, each at most once");
+          "the body must be a JSON object with the keys " + keys + ", each at most once");
     }
     return posted;
   }

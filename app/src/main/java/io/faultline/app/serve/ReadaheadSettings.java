@@ -31,7 +31,7 @@ final class ReadaheadSettings {
     return "vma_ra_enabled has no effect, because "
         + (rotates
             ? "swap is on a rotational drive."
-            : "the hit counter and the placement are chosen explicitly.");
+            : "the readahead state and the placement are chosen explicitly.");
   }
 
   static Setting counter(Experiment experiment) {
@@ -44,8 +44,8 @@ final class ReadaheadSettings {
     return new Setting(
         "counter",
         Group.READAHEAD.caption(
-            "Hit counter",
-            "Which tasks share the hit counter that sizes a window. Cluster readahead has one"
+            "Readahead state",
+            "Which tasks share the hit counter and the previous position, which size a window. Cluster readahead has one"
                 + " global counter, and VMA readahead has one per VMA. A choice here overrides"
                 + " the kernel's. Per VMA selects VMA readahead, so it also sets Placement to addresses."
                 + " A choice also applies to tmpfs, where Linux always uses the global counter. A miss that"
@@ -62,13 +62,13 @@ final class ReadaheadSettings {
               default ->
                   own.policy()
                       ? "None (" + own.algorithm() + ")"
-                      : "%s (%s%s)"
-                          .formatted(
-                              isOffered && own.scope() == ReadaheadSpec.Scope.VMA
-                                  ? "Linux"
-                                  : own.algorithm(),
-                              own.scope().word(),
-                              sparesTmpfs ? ", global for tmpfs" : "");
+                      : isOffered && own.scope() == ReadaheadSpec.Scope.VMA
+                          ? "Linux default"
+                          : "%s (%s%s)"
+                              .formatted(
+                                  own.algorithm(),
+                                  own.scope().word(),
+                                  sparesTmpfs ? ", global for tmpfs" : "");
             },
         scope ->
             switch (scope) {

@@ -8,6 +8,7 @@ final class Refusal extends RuntimeException {
   static final int FORBIDDEN = 403;
   static final int UNKNOWN = 404;
   static final int TOO_SLOW = 408;
+  static final int GONE = 410;
   static final int NO_LENGTH = 411;
   static final int TOO_LARGE = 413;
   static final int WRONG_TYPE = 415;

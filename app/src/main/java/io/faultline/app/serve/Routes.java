@@ -11,10 +11,12 @@ import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.scaladsl.model.IllegalUriException;
 import io.faultline.app.catalogue.Glossary;
 import io.faultline.config.ConfigError;
+import io.faultline.config.ExperimentReader;
 import io.faultline.study.output.Failures;
 import io.faultline.study.runs.ResultCache;
 import io.faultline.sweep.results.SweepReport;
 import io.faultline.trace.HeldTraces;
+import io.faultline.trace.TraceError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -95,12 +98,21 @@ record Routes(
             request.getUri().query().get("preview").isPresent(),
             versions);
       }
+      if (request.getUri().path().equals(Gate.EDITED)) {
+        return json(
+            new Editing(folders, limits)
+                .accept(Posted.read(request.entity(), EditedTexts.Text.class, "path and text")));
+      }
       return served(request.getUri().path(), request.getUri().query(), versions);
     } catch (Refusal refusal) {
       return refusal.status == Refusal.NO_TOKEN
           ? locked(request, refusal)
           : line(refusal.status, refusal);
-    } catch (ConfigError | IllegalUriException | InvalidPathException | IOException wrong) {
+    } catch (ConfigError
+        | TraceError
+        | IllegalUriException
+        | InvalidPathException
+        | IOException wrong) {
       return line(Refusal.WRONG, wrong);
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
@@ -121,6 +133,32 @@ record Routes(
         versions.add(settings.version());
         yield json(settings.shown());
       }
+      case "/api/stamps" -> json(folders.stamps());
+      case "/api/text" -> json(new Editing(folders, limits).textOf(parameters(query, "")));
+      case "/api/plan" -> {
+        ExperimentReader experiment = choice(query, "", versions).reader();
+        yield json(
+            new Editing(folders, limits)
+                .accept(
+                    OwnMap.of(
+                        experiment, key -> query.get("plan." + key).orElse(""), folders, limits)));
+      }
+      case "/api/curve" ->
+          events(
+              new CurveJobs(limits, caches)
+                  .with(
+                      ServedCurve.of(source(query, ""), folders),
+                      MapJobs.USUAL_COLUMNS,
+                      curve -> progress -> curve));
+      case "/api/league" -> json(new LeagueJobs(folders, limits).league(source(query, "")));
+      case "/api/dot" ->
+          events(
+              new LeagueJobs(folders, limits)
+                  .dot(
+                      source(query, ""),
+                      required(query, "workload"),
+                      required(query, "variant"),
+                      seed(query)));
       case "/api/work" -> json(FinishedWork.read(source(query, ""), folders));
       case "/api/sweeps" -> json(folders.sweeps());
       case "/api/progress" -> json(folders.sweep(source(query, "")).progress());
@@ -138,9 +176,12 @@ record Routes(
       case "/api/map" ->
           events(
               new MapJobs(folders, limits, caches)
-                  .map(key -> required(query, key), query.get("columns").orElse("4")));
+                  .map(
+                      key -> required(query, key),
+                      query.get("columns").orElse(String.valueOf(MapJobs.USUAL_COLUMNS))));
       case "/api/cell" ->
-          events(new MapJobs(folders, limits, caches).cell(key -> required(query, key)));
+          events(
+              new MapJobs(folders, limits, caches).cell(key -> required(query, key), seed(query)));
       case "/api/validation" -> events(Recordings.validation(source(query, ""), folders, limits));
       case "/api/run" -> events(Jobs.run(choice(query, "", versions)));
       case "/api/film" ->
@@ -213,6 +254,14 @@ record Routes(
         .map(Long::valueOf)
         .orElseThrow(
             () -> new Refusal(Refusal.WRONG, key + " must be a whole number of nanoseconds"));
+  }
+
+  private static OptionalLong seed(Query query) {
+    String text = query.get("seed").orElse("");
+    if (!text.matches("(-?[0-9]{1,18})?")) {
+      throw new Refusal(Refusal.WRONG, "seed must be a whole number with at most 18 digits");
+    }
+    return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
   }
 
   private static int firstSlot(Query query) {

@@ -1,6 +1,5 @@
 package io.faultline.app.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -164,18 +163,12 @@ final class ServedSweep {
 
   private static SweepSpec parsed(String text) {
     try {
-      check(Streams.tree(ConfigFactory.parseString(StoredText.checked(text)).root().unwrapped()));
+      StoredText.checkAll(
+          Streams.tree(ConfigFactory.parseString(StoredText.checked(text)).root().unwrapped()));
     } catch (ConfigException e) {
       throw new ConfigError("the stored definition of this sweep is damaged", e);
     }
     return SweepSpec.parse(text);
-  }
-
-  private static void check(JsonNode stored) {
-    if (stored.isTextual()) {
-      StoredText.checked(stored.asText());
-    }
-    stored.forEach(ServedSweep::check);
   }
 
   /** Empty if it is finished. */

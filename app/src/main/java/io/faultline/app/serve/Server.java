@@ -30,6 +30,8 @@ final class Server implements AutoCloseable {
       akka.scheduler.tick-duration = 50ms
       # a long trace is read before the first answer
       akka.http.server { request-timeout = 10m, idle-timeout = 11m, server-header = "" }
+      # a link to a cell names its values, and Gate limits the size of a body
+      akka.http.server.parsing { max-uri-length = 16k, max-content-length = 9m, max-to-strict-bytes = 9m }
       akka.http.server.parsing.illegal-header-warnings = off
       # the log of a malformed request would have its address, and so the token
       akka.http.server.parsing.error-logging-verbosity = off

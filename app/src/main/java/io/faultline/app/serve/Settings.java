@@ -7,6 +7,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.output.Failures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -149,6 +150,26 @@ final class Settings {
   /** That of the experiment without the changes; see {@link Versions}. */
   String version() {
     return version;
+  }
+
+  /** The visitor's changes in words, such as {@code Random tasks: 2}. */
+  List<String> changes() {
+    return applied.stream()
+        .filter(each -> !each.value.equals(each.setting.stated()))
+        .map(each -> each.setting.caption().label() + ": " + each.setting.words().apply(each.value))
+        .toList();
+  }
+
+  /** Throws a {@link Refusal} if the experiment has no setting with this key. */
+  Setting named(String key) {
+    return applied.stream()
+        .map(Applied::setting)
+        .filter(setting -> setting.key().equals(key))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    Refusal.WRONG, "this experiment has no setting " + Failures.oneLine(key)));
   }
 
   /** The experiment with all changes. */

@@ -1,11 +1,12 @@
 package io.faultline.app.serve;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 
-/** HOCON from a file of results, which is parsed without the guard on included files. */
+/** HOCON from a curve or a file of results, which is parsed without the guard on included files. */
 final class StoredText {
   private StoredText() {}
 
@@ -13,9 +14,23 @@ final class StoredText {
   static String checked(String text) {
     if (text.contains("include") && !isJson(text)) {
       throw new Refusal(
-          Refusal.FORBIDDEN, "the settings of saved results may not include other files");
+          Refusal.FORBIDDEN,
+          "the settings of a curve or of saved results may not include other files");
     }
     return text;
+  }
+
+  /** The same for a setting. */
+  static String checked(String key, String value) {
+    return checked(key) + "=" + checked(value);
+  }
+
+  /** The same for every text in a tree. */
+  static void checkAll(JsonNode stored) {
+    if (stored.isTextual()) {
+      checked(stored.asText());
+    }
+    stored.forEach(StoredText::checkAll);
   }
 
   private static boolean isJson(String text) {

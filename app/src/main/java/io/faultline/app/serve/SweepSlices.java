@@ -1,5 +1,7 @@
 package io.faultline.app.serve;
 
+import io.faultline.config.sweep.SweepSpec;
+import io.faultline.config.sweep.Variants;
 import io.faultline.study.metrics.Metrics;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.stats.Unit;
@@ -32,6 +34,7 @@ final class SweepSlices {
       List<String> metrics,
       List<Unit> units,
       boolean hasMap,
+      boolean hasLeague,
       int combinations,
       int runs,
       int failed,
@@ -61,6 +64,7 @@ final class SweepSlices {
           List.of(),
           List.of(),
           List.of(),
+          false,
           false,
           0,
           0,
@@ -140,6 +144,7 @@ final class SweepSlices {
         metrics,
         metrics.stream().map(Metrics::unit).toList(),
         hasMap,
+        hasLeague(),
         combinations.size(),
         table.rows().size(),
         failed(table),
@@ -151,6 +156,15 @@ final class SweepSlices {
             selected.size(),
             failed(selected, positions),
             metrics.stream().map(each -> spread(selected, each)).toList()));
+  }
+
+  private boolean hasLeague() {
+    List<String> names = axes.stream().map(Axis::name).toList();
+    return !names.contains(MODEL)
+        && (names.contains(Variants.AXIS) || names.contains(SweepSpec.EXPERIMENT))
+        && axes.stream()
+            .anyMatch(axis -> !axis.name().equals(SweepSpec.EXPERIMENT) && axis.values().size() > 1)
+        && !Metrics.selected(List.of("tasks.*.virtualNanos"), metrics).isEmpty();
   }
 
   private String usual() {

@@ -8,15 +8,18 @@ import io.faultline.config.GroupSpec;
 import io.faultline.config.Init;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskSpec;
+import io.faultline.config.VmaSpec;
 import io.faultline.study.output.Figures;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The settings that change what the tasks do. */
@@ -56,7 +59,7 @@ final class WorkloadSettings {
         count ->
             sources.isEmpty()
                 ? added(Integer.parseInt(count), draft.experiment())
-                : copies(Integer.parseInt(count), sources),
+                : withoutEmptyProcesses(copies(Integer.parseInt(count), sources), draft),
         Doubt.ENDS);
   }
 
@@ -93,6 +96,24 @@ final class WorkloadSettings {
         : copies.entrySet().stream()
             .map(each -> each.getKey() + ".copies=" + each.getValue())
             .toList();
+  }
+
+  /** A process needs a task or memory that it fills, so it leaves with its last task. */
+  private static List<String> withoutEmptyProcesses(List<String> copies, Draft draft) {
+    Set<String> assignments = new LinkedHashSet<>(copies);
+    for (ProcessSpec process : draft.experiment().processes()) {
+      List<String> ofTasks =
+          process.tasks().stream()
+              .map(task -> draft.reader().keyOf(process, task) + ".copies=0")
+              .toList();
+      if (!ofTasks.isEmpty()
+          && assignments.containsAll(ofTasks)
+          && process.vmas().stream().noneMatch(VmaSpec::populate)) {
+        ofTasks.forEach(assignments::remove);
+        assignments.add(draft.reader().keyOf(process) + ".copies=0");
+      }
+    }
+    return List.copyOf(assignments);
   }
 
   private static List<String> added(int count, Experiment experiment) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The menu separates what the server will run from experiments with errors. */
+/** The menu separates what the server will run from the files that it cannot open. */
 @Tag("integration")
 class CatalogueTest {
 
@@ -41,7 +41,12 @@ class CatalogueTest {
       assertThat(entries)
           .filteredOn(entry -> entry.kind().equals("invalid"))
           .map(entry -> folder.relativize(Path.of(entry.source())).toString())
-          .containsExactly("b.conf", "broken.conf", "part.conf");
+          .containsExactly(
+              "b.conf", "broken.conf", "long.conf", "part.conf", "racing.conf", "sweep.conf");
+      assertThat(entries)
+          .extracting(Entry::description)
+          .anyMatch(reason -> reason.contains("broken.conf line 1: not HOCON"))
+          .anyMatch(reason -> reason.contains("--max-accesses"));
 
       Files.writeString(part, "seed = 2");
       assertThat(ownDescriptions(catalogue.entries()))

@@ -41,7 +41,7 @@ class ReadaheadSettingsTest {
   @Test
   void aChosenHitCounterAppliesToTmpfsUnlikeThatOfLinux() {
     ExperimentReader tmpfs = ExperimentReader.of("src/test/resources/cases/claims/db.conf");
-    assertThat(shownCounter(tmpfs)).isEqualTo("Linux (vma, global for tmpfs)");
+    assertThat(shownCounter(tmpfs)).isEqualTo("Linux default");
 
     Setting counter = ReadaheadSettings.counter(tmpfs.read());
     for (String scope : List.of("global", "process", "vma", "task")) {
