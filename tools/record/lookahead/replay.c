@@ -5,6 +5,7 @@
  * A line of output has UNIT DISTANCE for each read, and then the verdict as a number. */
 #if __has_include("core.c")
 #include <assert.h>
+#include <limits.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -43,9 +43,8 @@ class LookaheadRunsTest {
 
   @Test
   void scansWhosePagesAlternateOnADiskPassOverItOnce() {
-    Scenario scans =
-        Scenario.text(
-            """
+    assertSlowestLosesLittle(
+        """
             kernel = "7.3", machine.cpus = 4, intersperse = 1
             devices.d.model = hard-disk, swap.s { device = d, size = 64MiB }
             processes.p {
@@ -53,22 +52,64 @@ class LookaheadRunsTest {
               tasks.t { vma = v, pattern = sequential, think = 5us }
             }
             """);
-
-    assertThat(assertThatRun(scans.set(LOOKAHEAD)).value("slowest"))
-        .isLessThan(1.05 * assertThatRun(scans).value("slowest"));
   }
 
   @Test
   void aShortRandomReaderDoesNotPayForGuesses() {
-    Scenario lookups =
-        Scenario.text(
-            """
+    assertSlowestLosesLittle(
+        """
             kernel = "7.3", devices.d.model = sata-ssd, swap.s { device = d, size = 64MiB }
             processes.p { vmas.v.pages = 8192, tasks.t { vma = v, pattern = random, accesses = 100 } }
             """);
+  }
 
-    assertThat(assertThatRun(lookups.set(LOOKAHEAD)).value("slowest"))
-        .isLessThan(1.05 * assertThatRun(lookups).value("slowest"));
+  @Test
+  void aScanIsNotThrottledWhileReclaimTakesTheLastCachedFiles() {
+    assertSlowestLosesLittle(
+        """
+        machine.memory = 3584KiB, devices.d.model = nvme, swap.s { device = d, size = 16MiB }
+        files.f { device = d, size = 1MiB }
+        processes.reader.tasks.t { file = f, pattern = sequential }
+        processes.scan { vmas.v.pages = 1024, tasks.t { vma = v, pattern = sequential } }
+        """);
+  }
+
+  @Tag("integration")
+  @Test
+  void randomWritersAtTheirLimitAreNoConvoy() {
+    assertSlowestLosesLittle(
+        """
+        kernel = "7.3", machine.cpus = 4, init = parallel, groups.g.memory-max = 4MiB
+        devices.d.model = hard-disk, swap.s { device = d, size = 32MiB }
+        processes.p {
+          copies = 2, group = g, vmas.v.pages = 2048
+          tasks.t { vma = v, write = true, pattern = hot-cold, hot-share = 0.2, hot-accesses = 0.9, passes = 2 }
+        }
+        """);
+  }
+
+  @Tag("integration")
+  @Test
+  void aScanLeavesRoomOnTheDriveForTheReaderOfAFile() {
+    Scenario both =
+        Scenario.text(
+            """
+            machine.memory = 28MiB, devices.d.model = sata-ssd, swap.s { device = d, size = 128MiB }
+            files.f { device = d, size = 8MiB }
+            processes.reader.tasks.t { file = f, pattern = sequential }
+            processes.scan { vmas.v.pages = 8192, tasks.t { vma = v, pattern = sequential } }
+            """);
+    String reader = "tasks.reader.t.virtualNanos";
+
+    assertThat(assertThatRun(both.set(LOOKAHEAD)).value(reader))
+        .isLessThan(1.4 * assertThatRun(both).value(reader));
+  }
+
+  private static void assertSlowestLosesLittle(String experiment) {
+    Scenario linux = Scenario.text(experiment);
+
+    assertThat(assertThatRun(linux.set(LOOKAHEAD)).value("slowest"))
+        .isLessThan(1.05 * assertThatRun(linux).value("slowest"));
   }
 
   @Tag("integration")

@@ -24,12 +24,18 @@ final class Convoy {
     return fault.slot() / BLOCK != lastSlot / BLOCK;
   }
 
-  /** Notes a fault, and returns whether threads move together. */
-  boolean includes(Fault fault) {
+  /**
+   * Notes a fault, and returns whether threads move together.
+   *
+   * @param mayJoin false for a random reader in full memory, which meets others only by chance
+   */
+  boolean includes(Fault fault, boolean mayJoin) {
     if (lastTask == fault.task() || lastTask == -1) {
       evidence--;
-    } else {
-      evidence += Math.abs(fault.slot() - lastSlot) <= BLOCK ? NEARBY : -ELSEWHERE;
+    } else if (Math.abs(fault.slot() - lastSlot) > BLOCK) {
+      evidence -= ELSEWHERE;
+    } else if (mayJoin) {
+      evidence += NEARBY;
     }
     evidence = Math.min(Math.max(0, evidence), MOST_EVIDENCE);
     lastTask = fault.task();

@@ -33,6 +33,17 @@ final class DriveQueue {
   /** The last miss of another thread than {@link #lastTask}. */
   private long otherMiss = LONG_AGO;
 
+  private long filePages = Long.MAX_VALUE;
+  private long lastFileRead = LONG_AGO;
+
+  /** The policy is not told of reads of files, but they make the page cache grow. */
+  void watchFiles(Fault fault) {
+    if (fault.filePages() > filePages) {
+      lastFileRead = fault.nanos();
+    }
+    filePages = fault.filePages();
+  }
+
   void missed(Fault fault) {
     long quiet = fault.quietLatency().orElse(0);
     if (misses < SETTLING_MISSES || bestLatency == 0) {
@@ -59,9 +70,9 @@ final class DriveQueue {
     return !rotates(fault) && bestLatency > 0 && latency(fault) > bestLatency + bestLatency / 4;
   }
 
-  /** Whether another thread has missed lately. */
+  /** Whether another thread has lately missed, or read a file that may be on this drive. */
   boolean isShared(Fault fault) {
-    return fault.nanos() - otherMiss(fault) < 16 * latency(fault);
+    return fault.nanos() - Math.max(otherMiss(fault), lastFileRead) < 16 * latency(fault);
   }
 
   /** The most pages that a fault may add to the queue. A miss may always match Linux's window. */

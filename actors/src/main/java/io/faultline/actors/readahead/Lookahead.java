@@ -58,6 +58,7 @@ public final class Lookahead implements ReadaheadPolicy {
   private static final int AMPLE_ROOM = 2048;
 
   private static final int POLITE_FAULTS = 64;
+  private static final int WARY_FAULTS = 255;
 
   /** A thread's state. With {@link Odds} and {@link Stride}, it has 152 bytes in C. */
   private static final class Reader {
@@ -67,6 +68,7 @@ public final class Lookahead implements ReadaheadPolicy {
     int credit = FIRST_CREDIT; // u16
     int guesses; // u16, the slots that it may read without any odds
     int polite; // u8, the faults for which it still leaves gaps for others on its CPU
+    int wary; // u8, the faults that it still leaves to Linux because of cached files
 
     void count(Fault fault, boolean miss) {
       clock = (clock + 1) & 0xffff;
@@ -150,16 +152,16 @@ public final class Lookahead implements ReadaheadPolicy {
 
     Reads choose() {
       reader.count(fault, miss);
+      area.queue.watchFiles(fault);
       int stride = reader.stride.at(fault.page());
       stride = stride <= area.queue.denseStride(fault, full) ? 1 : stride;
       Trail trail = area.footprints.follow(fault, reader.clock, horizon, stride, reader.odds);
-      // Reclaim may evict a file's page that is in use, and keep one that is never used.
-      if (full && fault.filePages() > fault.capacity() / 16) {
+      if (competesWithFiles()) {
         return Reads.KERNEL;
       }
       if (rotating) {
         boolean due = miss || area.convoy.entersBlock(fault);
-        if (area.convoy.includes(fault)) {
+        if (area.convoy.includes(fault, !full || reader.stride.isShort())) {
           return due ? readBlocks() : Reads.NONE;
         }
       }
@@ -181,6 +183,19 @@ public final class Lookahead implements ReadaheadPolicy {
       }
       reader.credit -= full ? PAGE_COSTS * reads.size() : 0;
       return new Reads(reads, !area.queue.isSlow(fault) && !area.queue.isBusy(fault));
+    }
+
+    /**
+     * Reclaim may evict a file's page that is in use, and keep one that is never used. And while it
+     * takes the last cached files, a faster thread would join it and be throttled.
+     */
+    private boolean competesWithFiles() {
+      if (!full) {
+        return false;
+      }
+      boolean cached = fault.filePages() > fault.capacity() / 16;
+      reader.wary = cached ? WARY_FAULTS : Math.max(0, reader.wary - 1);
+      return reader.wary > 0;
     }
 
     /** The most pages that memory and the drive leave to this fault. */

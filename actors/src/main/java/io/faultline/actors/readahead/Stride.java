@@ -19,4 +19,9 @@ final class Stride {
     long strides = (long) jump / stride;
     return strides * stride == jump && strides >= 1 && strides <= 8 ? Math.abs(stride) : 1;
   }
+
+  /** Whether the last fault lay close to the one before it, as in a scan. */
+  boolean isShort() {
+    return lastJump >= -4 && lastJump <= 4;
+  }
 }
