@@ -228,7 +228,7 @@ export class RunView implements Stage {
       { class: "button primary", href: `#${new URLSearchParams({ view: "advise", "q.source": source })}` },
       "Find the best settings",
     );
-    const toggle = button(isEditing ? "Back to the settings" : "Edit or paste text", () => {
+    const toggle = button(isEditing ? "Back to the settings" : "Edit or paste", () => {
       this.remember(!isEditing);
       this.showSource();
       this.source.querySelector<HTMLElement>(".ways button")?.focus();

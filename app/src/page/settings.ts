@@ -6,7 +6,7 @@ import { term } from "./terms";
 export const labelOf = (setting: Setting, value = setting.value) =>
   setting.labels[setting.values.indexOf(value)] ?? value;
 
-/** A menu with a longer entry gets a line of its own, so that nothing is cut off. */
+/** A menu that shows a longer entry gets a line of its own, so that nothing is cut off. */
 const LONGEST_BESIDE = 16;
 
 /** One setting. Its control outlives a change of the others, so that it keeps the focus. */
@@ -48,10 +48,7 @@ class Row {
     if (control instanceof HTMLSelectElement) {
       control.replaceChildren(...setting.values.map((value) => new Option(labelOf(setting, value), value)));
       control.value = setting.value;
-      this.element.classList.toggle(
-        "long",
-        setting.labels.some((label) => label.length > LONGEST_BESIDE),
-      );
+      this.element.classList.toggle("long", labelOf(setting).length > LONGEST_BESIDE);
     } else if (setting.control === "switch") {
       control.checked = setting.value === "on";
     } else {

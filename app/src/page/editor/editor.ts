@@ -15,7 +15,7 @@ export class Editor {
     { "aria-label": "Text of the experiment", placeholder: "Paste an experiment, or drop its file here." },
     () => this.typed(),
   );
-  private readonly name = h("code");
+  private readonly name = h("input", { type: "text", spellcheck: "false" });
   private readonly status = new Status();
   private readonly errors = h("ul", { class: "errors", "aria-live": "polite", "aria-label": "Errors", tabindex: "-1" });
   private readonly checking = new Latest(this.status.fail);
@@ -57,8 +57,13 @@ export class Editor {
       ),
       this.area.element,
       this.errors,
-      h("div", { class: "row" }, this.name, this.status.element),
+      this.status.element,
+      h("label", { class: "name" }, "Name ", this.name),
     );
+    this.name.addEventListener("input", () => {
+      this.path = this.name.value;
+      this.typed();
+    });
     this.element.addEventListener("keydown", (event) => {
       if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) this.send(true);
     });
@@ -126,7 +131,7 @@ export class Editor {
   }
 
   private showControls(): void {
-    this.name.textContent = this.path;
+    if (this.name.value !== this.path) this.name.value = this.path;
     this.reset.hidden = !this.isDraft;
     this.undo.hidden = !this.replaced;
   }

@@ -7,11 +7,15 @@ const OF_KEY = "key:";
 
 const USUAL_VALUES = 4;
 
-/** A few values that span a setting. An axis of amounts has no place for "as stated". */
-function spread({ values, control }: Setting): string[] {
+/** A few values that span a setting, and the present one. An axis of amounts has no place for "as stated". */
+function spread({ values, value: present, control }: Setting): string[] {
   const all = control === "slider" ? values.filter((value) => value !== "as stated") : values;
   const most = Math.min(USUAL_VALUES, all.length);
-  return Array.from({ length: most }, (_, i) => all[Math.round((i * (all.length - 1)) / Math.max(1, most - 1))] ?? "");
+  const spanning = Array.from(
+    { length: most },
+    (_, i) => all[Math.round((i * (all.length - 1)) / Math.max(1, most - 1))] ?? "",
+  );
+  return all.filter((value) => value === present || spanning.includes(value));
 }
 
 /** The present value, and the most telling other one. */

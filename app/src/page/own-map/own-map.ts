@@ -60,7 +60,9 @@ export class OwnMap {
   );
 
   constructor() {
-    this.invite();
+    if (this.link.all().x) this.results.append(answer("Drawing the map…", ""));
+    else this.invite();
+    this.status.say("Reading the settings…");
     this.loading.begin(async (signal) => {
       this.offer(await get<Setting[]>("settings", this.run, signal));
       if (this.link.all().x) this.draw();

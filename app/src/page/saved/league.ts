@@ -33,7 +33,8 @@ type Drawn = {
   csv: string;
 };
 
-const INVITATION = "Each dot is a workload. Click it, or press Enter, to see where its two runs differ.";
+const INVITATION =
+  "Each dot is a workload, as the geometric mean of its tasks' times. Click it, or press Enter, to see where its two runs differ.";
 const HEADS = ["variant", "mean", "real programs", "held out", "worst workload", "worst task", "kills", "waste"];
 
 const score = (ratio?: number | null) => ratio?.toFixed(2) ?? "-";

@@ -59,6 +59,8 @@ export class MapView {
     this.say(["Drawing the map…"]);
     this.lead.ariaBusy = "true";
     this.toggle.textContent = "Stop";
+    // Only a sweep has choices, and its runs are not made here.
+    this.running.hidden = Object.keys(choices).length > 0;
     this.figure.inert = true;
     return this.refresh(choices);
   }
@@ -122,10 +124,17 @@ export class MapView {
       button("Save CSV", () => save("map.csv", csv)),
       ...(hasFile ? [button("Save the map's file", () => this.saveFile())] : []),
     );
+    const command = h(
+      "p",
+      { class: "hint" },
+      "“faultline curve FILE --out DIRECTORY” draws the same map from its file.",
+    );
     if (this.figure.inert) readout.replaceChildren(INVITATION);
     this.figure.inert = false;
     redraw(this.figure, () =>
-      this.figure.replaceChildren(wide(panel("Map", downloads, readout, h("div", { class: "map" }, drawing)))),
+      this.figure.replaceChildren(
+        wide(panel("Map", downloads, readout, h("div", { class: "map" }, drawing), hasFile ? command : "")),
+      ),
     );
     // A visitor who comes back from a run continues at its cell.
     const at = this.link.take("at");
@@ -136,7 +145,6 @@ export class MapView {
     new Latest(this.status.fail).begin(async (signal) => {
       const { path, text } = await get<Text>("text", { source: this.source }, signal);
       save(fileName(path), text);
-      this.status.say(`To draw it on the command line, run: faultline curve ${fileName(path)} --out map`);
     });
   }
 }

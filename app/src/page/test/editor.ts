@@ -38,7 +38,7 @@ async function edit(state: Record<string, string>): Promise<void> {
   await page.evaluate(() => {
     for (const storage of [localStorage, sessionStorage]) storage.removeItem("draft");
   });
-  await press("Edit or paste text");
+  await press("Edit or paste");
   await page.waitForFunction(() => document.querySelector<HTMLTextAreaElement>(".editor textarea")?.value);
 }
 
@@ -113,7 +113,7 @@ test("a file opens as people save it, and its name stays text", async () => {
   writeFileSync(join(folder, `${HOSTILE}.txt`), buffer);
   await page.locator(".editor [type=file]").setInputFiles(join(folder, `${HOSTILE}.txt`));
   await shows("2 MiB");
-  assert.equal(await page.locator(".editor code").innerText(), `work/${HOSTILE}.txt.conf`);
+  assert.equal(await page.getByRole("textbox", { name: "Name" }).inputValue(), `work/${HOSTILE}.txt.conf`);
   await finished();
   await tab("Reproduce");
   assert.doesNotMatch(await saved("Save report.html"), /<img/);
@@ -153,7 +153,7 @@ test("a link to an edited text outlasts its server", async (t) => {
   t.after(() => tab.close());
   await tab.goto(`${before.href}#a.source=sequential&side.text=on`);
   await tab.waitForFunction(() => document.querySelector<HTMLTextAreaElement>(".editor textarea")?.value);
-  await tab.getByRole("textbox").fill(small(768));
+  await tab.locator(".editor textarea").fill(small(768));
   await tab.getByRole("button", { name: "Run", exact: true }).click();
   await tab.getByRole("heading", { name: "swapped in 3 MiB" }).waitFor();
   const { hash } = new URL(tab.url());

@@ -45,6 +45,6 @@ test("a new file appears in the menu, and one that cannot be opened has its reas
     assert.match((await listed("Files that cannot be opened", `work/${name}`).textContent()) ?? "", reason);
 
   await menu("Experiment or results").selectOption("work/stray.conf");
-  await press("Edit or paste text");
+  await press("Edit or paste");
   await page.getByRole("button", { name: "Line 4" }).waitFor();
 });

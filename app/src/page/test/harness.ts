@@ -80,7 +80,10 @@ const isOwn = (url: string) =>
   url.includes(`${address}`) || url.startsWith(`file://${folder}/`) || url.startsWith("blob:null/");
 page.on("request", (request) => isOwn(request.url()) || troubles.push(request.url()));
 await page.goto(`${printed}#view=advise`);
-afterEach(() => assert.deepEqual(troubles.splice(0), []));
+afterEach(async () => {
+  await leave();
+  assert.deepEqual(troubles.splice(0), []);
+});
 after(async () => {
   await browser.close();
   server.kill();
@@ -122,8 +125,13 @@ export const isOnScreen = (element: Locator) =>
     return top >= 0 && bottom <= innerHeight + 1 && (each.contains(hit) || !!hit?.contains(each));
   });
 
+/** A page reloads itself when a test changes its file, which can interrupt the first attempt. */
+async function leave(): Promise<void> {
+  await page.goto("about:blank").catch(() => page.waitForTimeout(1000).then(() => page.goto("about:blank")));
+}
+
 export async function visit(link: string): Promise<void> {
-  await page.goto("about:blank");
+  await leave();
   await page.goto(link);
 }
 

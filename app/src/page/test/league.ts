@@ -46,8 +46,9 @@ for (const command of ["compare", "sweep"])
     const dot = page.getByRole("link", { name: `${AHEAD} on scan` });
     await reloading(() => dot.click());
     await finished();
-    const sentence = await page.locator(".of-cell h2").innerText();
-    const [, a, b] = /p\.t waits .* (\d+)\s% of the time in run A, and (\d+)\s% in run B/.exec(sentence) ?? [];
+    const sentence = await page.locator(".of-cell").innerText();
+    assert.match(sentence, /The largest difference is the time spent waiting for I\/O/);
+    const [, a, b] = /(\d+)\s% of the time in A, and (\d+)\s% in B/.exec(sentence) ?? [];
     assert.ok(Number(a) > 40 && Number(b) < 10, sentence);
     assert.ok((await page.locator(".of-cell").innerText()).includes(`run B is “${AHEAD}”`));
     assert.match(page.url(), /t\.to=\d+/);

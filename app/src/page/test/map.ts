@@ -172,14 +172,14 @@ function sweep(name: string, text: string): void {
   typed(`faultline sweep ${name}.conf --out work/${name}`);
 }
 
-const trapped = () => page.getByRole("link", { name: /copies 3, .*pages 1024|pages 1024, .*copies 3/ });
+const trapped = () => page.getByRole("link", { name: /more 3, .*pages 1024|pages 1024, .*more 3/ });
 
 test("a cell names the cause that run names, also if the sweep has kept no causes", async () => {
   for (const [name, metrics] of [
     ["with-causes", 'metrics = [slowest, "causes.*"]'],
     ["grown", ""],
   ] as const) {
-    sweep(name, causes("512, 1024", 6, metrics));
+    sweep(name, causes("256, 1024", 5, metrics));
     await open(`work/${name}`);
     await trapped().click();
     assert.match(await explained(), /overwrote the position/);
@@ -194,7 +194,7 @@ test("a link to a cell keeps its meaning when the sweep gets more values and see
   const sentence = await explained();
   const address = page.url();
   await page.goto("about:blank");
-  sweep("grown", causes("256, 512, 1024", 8));
+  sweep("grown", causes("128, 256, 1024", 6));
 
   await visit(address);
   assert.equal(await explained(), sentence);
@@ -211,6 +211,7 @@ test("the comparison that is saved from a cell names its sides, as text", async 
   await tab("A against B");
   await cells("Means of five seeds");
   const html = await saved("Save comparison.html");
+  await page.goto("about:blank");
   const text = await page.evaluate((file) => {
     const { body, images } = new DOMParser().parseFromString(file, "text/html");
     return images.length > 0 ? "" : body.textContent;
@@ -237,7 +238,7 @@ test("a sweep that is saved while its map is redrawn has the map of its metric",
   await page.unrouteAll({ behavior: "wait" });
 
   assert.match(html, /<b>pswpin<\/b>/);
-  assert.match(html, /pswpin[^<]* by /);
+  assert.ok(html.includes(`<title>${await page.locator(".map svg > title").textContent()}</title>`));
   assert.doesNotMatch(html, /Drawing the map|slowest task by/);
 });
 

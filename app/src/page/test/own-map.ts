@@ -40,8 +40,8 @@ test("pasted text becomes a map whose file gives the same picture on the command
   await menu("Seeds").selectOption("3");
   await press("Draw the map");
   await drawn();
-  assert.equal(await page.locator(".cell").count(), 8);
-  assert.equal(await page.getByRole("link", { name: HOSTILE }).count(), 4);
+  assert.equal(await page.locator(".cell").count(), 10);
+  assert.equal(await page.getByRole("link", { name: HOSTILE }).count(), 5);
   for (const width of [800, 1280]) {
     await page.setViewportSize({ width, height: 800 });
     for (const part of [page.getByRole("button", { name: "Draw the map" }), page.locator(".cell").first()])

@@ -196,7 +196,7 @@ test("a damaged file gets one line", async () => {
   await open(save("broken-curve", "curve.json", '{"xUnit": "", "lines": [{"name": "a"}]}'));
   assert.equal(
     await page.getByRole("alert").innerText(),
-    "work/broken-curve does not contain a valid Faultline curve.",
+    "work/broken-curve does not contain a valid Faultline curve.Try again",
   );
   for (const kind of ["recording", "curve"]) rmSync(join(folder, `work/broken-${kind}`), { recursive: true });
 });

@@ -209,7 +209,6 @@ test("the page follows a sweep on a cluster, and shows that a node has left", as
   t.after(() => {
     for (const each of nodes) each.kill("SIGKILL");
   });
-  await page.goto("about:blank");
   while (!existsSync(join(folder, "config/faultline/cluster.key"))) await page.waitForTimeout(200);
   nodes.push(node(second, "--join", first));
   nodes.push(started("sweep", define("shared", 20_000), "--join", first, "--out", "work/shared"));

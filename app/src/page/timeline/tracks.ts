@@ -111,7 +111,7 @@ export const AHEAD: Track = {
   name: "Read ahead",
   unit: "pages",
   meaning:
-    "The pages that a task has read ahead, and that nobody has used yet. A task that keeps such a lead does not wait for the drive. Where the lead falls to 0, its next page is a miss. A lead that only grows is waste.",
+    "The pages that a task has read ahead, and that nobody has used yet. It stops waiting for the drive if they are the pages that it needs next, and arrive in time. A lead that only grows is waste.",
   kind: "level",
   format: number,
   series: (film, colours) => eachTask(film, colours, (task) => (frame) => frame.ahead[task] ?? 0),

@@ -1,7 +1,9 @@
 package io.faultline.app.serve;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.study.league.League;
@@ -38,13 +40,13 @@ final class ComparedLeague implements LeagueSource {
         });
   }
 
-  private <T> T part(String key, Class<T> type) {
+  private <T> T part(ObjectReader reader, String key, Class<T> type) {
     JsonNode part = json(Folders.Work.SUITE.file).path(key);
     if (!part.isObject()) {
       throw LeagueSource.none(directory.toString());
     }
     try {
-      return Json.LENIENT.treeToValue(part, type);
+      return reader.treeToValue(part, type);
     } catch (JsonProcessingException e) {
       throw new ConfigError(Failures.oneLine(directory + " does not contain a valid league"), e);
     }
@@ -52,12 +54,30 @@ final class ComparedLeague implements LeagueSource {
 
   @Override
   public League league() {
-    return part("league", League.class);
+    League league =
+        part(
+            Json.LENIENT.reader().with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES),
+            "league",
+            League.class);
+    if (league.standings().size() < 2
+        || league.standings().stream().noneMatch(each -> each.variant() == null)) {
+      throw new ConfigError(Failures.oneLine(directory + " does not have all rows of its league"));
+    }
+    return league;
   }
 
   @Override
   public Evidence evidence() {
-    return part("evidence", Evidence.class);
+    return part(Json.LENIENT.reader(), "evidence", Evidence.class);
+  }
+
+  @Override
+  public List<String> grades() {
+    return json(Folders.Work.SUITE.file)
+        .path("grades")
+        .valueStream()
+        .map(JsonNode::asText)
+        .toList();
   }
 
   @Override
@@ -101,14 +121,12 @@ final class ComparedLeague implements LeagueSource {
             .path(names.get(0))
             .path(Integer.parseInt(names.get(1)));
     if (!text.isTextual()) {
-      throw MapSource.noSuchCell();
+      throw new Refusal(Refusal.UNKNOWN, LeagueExperiments.FILE + " does not have this run");
     }
     return GuardedReading.reader(
         folders,
         guard ->
             ExperimentReader.unsaved(
-                Path.of(names.get(0).replaceAll("\\p{Cntrl}|/", "-") + ".conf"),
-                text.asText(),
-                guard));
+                Path.of(names.get(0).replaceAll("\\p{Cntrl}|/", "-")), text.asText(), guard));
   }
 }

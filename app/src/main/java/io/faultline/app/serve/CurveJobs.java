@@ -1,6 +1,8 @@
 package io.faultline.app.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
 import io.faultline.study.curve.CurveStudy;
 import io.faultline.study.map.MapFigure;
 import io.faultline.study.runs.ResultCache;
@@ -70,6 +72,15 @@ record CurveJobs(Limits limits, Supplier<ResultCache> caches) {
     };
   }
 
+  /** Only a run shows how far a study has scaled it. A runner passes on only a ConfigError. */
+  private void check(Experiment experiment) {
+    try {
+      limits.check(experiment, "curve");
+    } catch (Refusal refusal) {
+      throw new ConfigError(String.valueOf(refusal.getMessage()), refusal);
+    }
+  }
+
   private JsonNode compute(ServedCurve curve, int panelsInARow, Consumer<Object> progress)
       throws InterruptedException {
     AtomicLong started = new AtomicLong();
@@ -79,7 +90,7 @@ record CurveJobs(Limits limits, Supplier<ResultCache> caches) {
         Runner.within(
             limits.runsOfStudy(),
             experiment -> {
-              limits.check(experiment, "curve");
+              check(experiment);
               started.incrementAndGet();
               if (!curve.plan().isMap()) {
                 progress.accept(new Growth(share.getAsDouble(), null));

@@ -27,7 +27,7 @@ record LeagueJobs(Folders folders, Limits limits) {
    * The two runs of a dot.
    *
    * @param runs the parameters of run A, which is the baseline, and of run B
-   * @param range null if the runs have no task in common
+   * @param range null for the whole runs
    */
   record Example(
       String sentence,
@@ -42,7 +42,8 @@ record LeagueJobs(Folders folders, Limits limits) {
     Evidence evidence = ranked.evidence();
     List<String> warnings = evidence.warnings();
     return new Drawn(
-        Stream.of(List.of(new LeagueText(league).answer()), warnings, league.notes())
+        Stream.of(
+                List.of(new LeagueText(league).answer()), warnings, league.notes(), ranked.grades())
             .flatMap(List::stream)
             .toList(),
         evidence.line(),
@@ -94,7 +95,7 @@ record LeagueJobs(Folders folders, Limits limits) {
           moment
               .map(Moment::sentence)
               .orElse("The runs have no task in common that made an access."),
-          context + moment.map(found -> " " + found.overall()).orElse(""),
+          moment.map(found -> found.detail() + " ").orElse("") + context,
           runs,
           seed,
           moment.map(Moment::range).orElse(null));

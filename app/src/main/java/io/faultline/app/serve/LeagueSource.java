@@ -37,6 +37,9 @@ interface LeagueSource extends StoredRuns {
 
   Evidence evidence();
 
+  /** The lines that say how far the changes can be trusted. */
+  List<String> grades();
+
   /** Takes a workload and an index of a variant that the league has. */
   Dot dot(String workload, int variant);
 

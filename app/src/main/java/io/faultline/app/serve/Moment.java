@@ -6,18 +6,23 @@ import io.faultline.app.serve.Camera.Frame;
 import io.faultline.config.Experiment;
 import io.faultline.study.output.Figures;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The stretch of two runs that best shows why one is slower: that in which the task with the
- * largest change waits most in the slower run, and least in the other.
+ * Why one of two runs is slower. It takes the task that changes most, finds the activity that has
+ * gained most of its time, and then the stretch in which the runs differ most in that activity.
  *
- * @param overall compares that task over the whole runs
+ * @param range null for the whole runs
+ * @param sentence is about the whole runs
+ * @param detail is about the range
  */
-record Moment(Range range, String sentence, String overall) {
+record Moment(@Nullable Range range, String sentence, String detail) {
 
   /** In nanoseconds of the measured phase. */
   record Range(long from, long to) {}
@@ -28,26 +33,66 @@ record Moment(Range range, String sentence, String overall) {
   /** With about so many major faults, a timeline shows each wait. */
   private static final int FAULTS_SHOWN = 16;
 
-  /** A smaller difference in the share of waiting explains nothing. */
-  private static final double NOTABLE = 0.05;
+  /** Times whose ratio is smaller count as equal. */
+  private static final double NOTABLE = 1.02;
+
+  private static final Map<Activity, String> DOING =
+      new EnumMap<>(
+          Map.of(
+              Activity.RUNNING, "running",
+              Activity.RUNNABLE, "waiting for a CPU",
+              Activity.IO, "waiting for I/O",
+              Activity.RECLAIM, "reclaiming or throttled"));
 
   /** One task in one film. */
   private record Track(Film film, int lane) {
 
-    long end() {
-      return film.lanes().get(lane).endNanos();
+    Track(Film film, String task) {
+      this(film, film.tasks().indexOf(task));
     }
 
-    double timePerAccess() {
-      return (double) end() / last().accesses()[lane];
-    }
-
-    private Frame last() {
+    /** A task reports its accesses and faults in batches, so only the last frame has them all. */
+    Frame last() {
       return film.frames().get(film.frames().size() - 1);
     }
 
+    Range whole() {
+      return new Range(0, film.lanes().get(lane).endNanos());
+    }
+
+    /** A task in the background ends with the others, so times are taken for each access. */
+    double perAccess(double nanos) {
+      return nanos / last().accesses()[lane];
+    }
+
+    double time() {
+      return perAccess(whole().to * (double) film.lanes().get(lane).threads());
+    }
+
+    double time(Activity activity) {
+      return time() * share(activity, whole());
+    }
+
+    double share(Activity activity, Range range) {
+      return growth(range, frame -> frame.busy()[lane][activity.ordinal()])
+          / (range.to - range.from)
+          / film.lanes().get(lane).threads();
+    }
+
+    long misses(Range range) {
+      return Math.round(growth(range, frame -> frame.calls()[lane]));
+    }
+
+    long faults() {
+      return last().faults()[lane];
+    }
+
+    long readAhead() {
+      return last().readAhead()[lane] - film.frames().get(0).readAhead()[lane];
+    }
+
     /** How much a sum grows in a range, if it grows evenly between two frames. */
-    double growth(Range range, ToLongFunction<Frame> sum) {
+    private double growth(Range range, ToLongFunction<Frame> sum) {
       return at(range.to, sum) - at(range.from, sum);
     }
 
@@ -63,106 +108,120 @@ record Moment(Range range, String sentence, String overall) {
       }
       return sum.applyAsLong(before);
     }
+  }
 
-    double waits(Range range) {
-      double nanos =
-          growth(
-              range,
-              frame ->
-                  frame.busy()[lane][Activity.IO.ordinal()]
-                      + frame.busy()[lane][Activity.RECLAIM.ordinal()]);
-      return nanos / (range.to - range.from) / film.lanes().get(lane).threads();
+  /** A task in runs A and B. {@code sign} is 1 if B is the slower one, and otherwise -1. */
+  private record Pair(String task, Track a, Track b, int sign) {
+
+    static Pair of(String task, Film a, Film b, int sign) {
+      return new Pair(task, new Track(a, task), new Track(b, task), sign);
     }
 
-    long faults(Range range) {
-      return Math.round(growth(range, frame -> frame.faults()[lane]));
+    /** How much more of something the slower run has. */
+    double excess(ToDoubleFunction<Track> amount) {
+      return sign * (amount.applyAsDouble(b) - amount.applyAsDouble(a));
     }
 
-    long mostAhead(Range range) {
-      return film.frames().stream()
-          .filter(frame -> frame.nanos() >= range.from && frame.nanos() <= range.to)
-          .mapToLong(frame -> frame.ahead()[lane])
-          .max()
-          .orElse(0);
+    double ratio() {
+      return Math.exp(excess(track -> Math.log(track.time())));
+    }
+
+    long mostMisses(Range range) {
+      return Math.max(a.misses(range), b.misses(range));
+    }
+
+    Range best(Activity activity, Range within, long wanted) {
+      long span = Math.max(1, Math.min(wanted, within.to - within.from));
+      long room = Math.max(0, within.to - within.from - span);
+      return LongStream.rangeClosed(0, 4 * STRETCHES)
+          .map(step -> within.from + room * step / (4 * STRETCHES))
+          .mapToObj(from -> new Range(from, from + span))
+          .max(Comparator.comparingDouble(range -> excess(track -> track.share(activity, range))))
+          .orElseThrow();
+    }
+
+    String counts() {
+      return "%s has %s in A and %s in B, and reads %s ahead in A and %s in B"
+          .formatted(
+              task,
+              Figures.count(a.faults(), "major fault"),
+              b.faults(),
+              Figures.count(a.readAhead(), "page"),
+              b.readAhead());
     }
   }
 
   /** Replays runs A and B. The result is empty if no task makes an access in both. */
   static Optional<Moment> of(Experiment a, Experiment b, boolean bIsSlower) {
-    Experiment slow = bIsSlower ? b : a;
-    Experiment fast = bIsSlower ? a : b;
-    Film ofSlow = Camera.film(slow, 0, Long.MAX_VALUE, Census.WHOLE);
-    Film ofFast = Camera.film(fast, 0, Long.MAX_VALUE, Census.WHOLE);
-    ToDoubleFunction<String> change =
-        task -> track(ofSlow, task).timePerAccess() / track(ofFast, task).timePerAccess();
-    return ofSlow.tasks().stream()
-        .filter(ofFast.tasks()::contains)
-        .filter(
-            task -> change.applyAsDouble(task) > 0 && Double.isFinite(change.applyAsDouble(task)))
-        .max(Comparator.comparingDouble(change))
-        .map(
-            task -> {
-              Range both =
-                  new Range(0, Math.min(track(ofSlow, task).end(), track(ofFast, task).end()));
-              Range coarse =
-                  best(track(ofSlow, task), track(ofFast, task), both, both.to / STRETCHES);
-              coarse = widened(coarse, both, track(ofSlow, task).faults(coarse));
-              Track slower = track(Camera.film(slow, coarse.from, coarse.to, Census.WHOLE), task);
-              Track faster = track(Camera.film(fast, coarse.from, coarse.to, Census.WHOLE), task);
-              long faults = Math.max(FAULTS_SHOWN, slower.faults(coarse));
-              Range fine =
-                  best(slower, faster, coarse, (coarse.to - coarse.from) * FAULTS_SHOWN / faults);
-              return new Moment(
-                  fine,
-                  sentence(task, fine, slower, faster, bIsSlower),
-                  "Over the whole run, an access of %s takes %s in run A and %s in run B."
-                      .formatted(
-                          task,
-                          Figures.duration(
-                              track(bIsSlower ? ofFast : ofSlow, task).timePerAccess()),
-                          Figures.duration(
-                              track(bIsSlower ? ofSlow : ofFast, task).timePerAccess())));
-            });
+    Film ofA = Camera.film(a, 0, Long.MAX_VALUE, Census.WHOLE);
+    Film ofB = Camera.film(b, 0, Long.MAX_VALUE, Census.WHOLE);
+    if (!ofA.kills().isEmpty() || !ofB.kills().isEmpty()) {
+      return Optional.of(killed(ofA, ofB));
+    }
+    return ofA.tasks().stream()
+        .filter(ofB.tasks()::contains)
+        .map(task -> Pair.of(task, ofA, ofB, bIsSlower ? 1 : -1))
+        .filter(pair -> pair.ratio() > 0 && Double.isFinite(pair.ratio()))
+        .max(Comparator.comparingDouble(Pair::ratio))
+        .map(pair -> pair.ratio() < NOTABLE ? alike(pair) : explained(pair, a, b));
   }
 
-  private static Track track(Film film, String task) {
-    return new Track(film, film.tasks().indexOf(task));
+  private static Moment killed(Film a, Film b) {
+    Camera.Kill kill = (b.kills().isEmpty() ? a : b).kills().get(0);
+    return new Moment(
+        null,
+        "In run %s, %s killed %s because %s."
+            .formatted(b.kills().isEmpty() ? "A" : "B", kill.killer(), kill.process(), kill.why()),
+        "A killed process leaves its work undone, so the times cannot be compared.");
   }
 
-  /** A slow drive has few faults in a stretch, and one wait alone shows no pattern. */
-  private static Range widened(Range range, Range within, long faults) {
-    long span =
-        Math.min(
-            within.to, (range.to - range.from) * Math.max(1, FAULTS_SHOWN / Math.max(1, faults)));
-    long from = Math.min(range.from, within.to - span);
-    return new Range(from, from + span);
+  private static Moment alike(Pair pair) {
+    return new Moment(
+        null,
+        "With this seed, no task is notably slower in run %s, so the timeline shows the whole runs."
+            .formatted(pair.sign > 0 ? "B" : "A"),
+        "In them, " + pair.counts() + ".");
   }
 
-  private static Range best(Track slower, Track faster, Range within, long wanted) {
-    long span = Math.max(1, wanted);
-    long room = Math.max(0, within.to - within.from - span);
-    return LongStream.rangeClosed(0, 4 * STRETCHES)
-        .map(step -> within.from + room * step / (4 * STRETCHES))
-        .mapToObj(from -> new Range(from, from + span))
-        .max(Comparator.comparingDouble(range -> slower.waits(range) - faster.waits(range)))
-        .orElseThrow();
-  }
-
-  private static String sentence(
-      String task, Range range, Track slower, Track faster, boolean bIsSlower) {
-    Track a = bIsSlower ? faster : slower;
-    Track b = bIsSlower ? slower : faster;
-    boolean explains = slower.waits(range) - faster.waits(range) >= NOTABLE;
-    return "In these %s, %s waits for I/O or reclaim %s of the time in run A, and %s in run B. It has %s in A and %s in B, and reads up to %s ahead in A and %s in B.%s"
-        .formatted(
-            Figures.duration(range.to - range.from),
-            task,
-            Figures.wholePercent(a.waits(range)),
-            Figures.wholePercent(b.waits(range)),
-            Figures.count(a.faults(range), "major fault"),
-            b.faults(range),
-            Figures.count(a.mostAhead(range), "page"),
-            b.mostAhead(range),
-            explains ? "" : " Its waits differ little throughout, so they explain no difference.");
+  private static Moment explained(Pair whole, Experiment a, Experiment b) {
+    Activity cause =
+        DOING.keySet().stream()
+            .max(Comparator.comparingDouble(each -> whole.excess(track -> track.time(each))))
+            .orElseThrow();
+    Range both = new Range(0, Math.min(whole.a.whole().to, whole.b.whole().to));
+    long stretch = both.to / STRETCHES;
+    // A slow drive has few faults in a stretch, and one wait alone shows no pattern.
+    long faults = Math.max(1, whole.mostMisses(whole.best(cause, both, stretch)));
+    Range coarse = whole.best(cause, both, stretch * Math.max(1, FAULTS_SHOWN / faults));
+    Pair cut =
+        Pair.of(
+            whole.task,
+            Camera.film(a, coarse.from, coarse.to, Census.WHOLE),
+            Camera.film(b, coarse.from, coarse.to, Census.WHOLE),
+            whole.sign);
+    Range fine =
+        cut.best(
+            cause,
+            coarse,
+            (coarse.to - coarse.from)
+                * FAULTS_SHOWN
+                / Math.max(FAULTS_SHOWN, cut.mostMisses(coarse)));
+    return new Moment(
+        fine,
+        "An access of %s takes %s in run A and %s in run B. The largest difference is the time spent %s: %s against %s."
+            .formatted(
+                whole.task,
+                Figures.duration(whole.a.time()),
+                Figures.duration(whole.b.time()),
+                DOING.get(cause),
+                Figures.duration(whole.a.time(cause)),
+                Figures.duration(whole.b.time(cause))),
+        "In all, %s. In the %s below, it is %s %s of the time in A, and %s in B."
+            .formatted(
+                whole.counts(),
+                Figures.duration(fine.to - fine.from),
+                DOING.get(cause),
+                Figures.wholePercent(cut.a.share(cause, fine)),
+                Figures.wholePercent(cut.b.share(cause, fine))));
   }
 }

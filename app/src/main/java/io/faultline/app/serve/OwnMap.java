@@ -18,12 +18,16 @@ final class OwnMap {
   /** Begins the name of a key of the experiment, where a {@link Setting} could stand. */
   private static final String OF_KEY = "key:";
 
+  private static final List<String> ROLES = List.of("x", "y", "sides");
+
   private final UnaryOperator<String> chosen;
   private final Settings settings;
+  private final Limits limits;
 
-  private OwnMap(UnaryOperator<String> chosen, Settings settings) {
+  private OwnMap(UnaryOperator<String> chosen, ExperimentReader experiment, Limits limits) {
     this.chosen = chosen;
-    this.settings = settings;
+    this.settings = settingsOf(experiment, limits);
+    this.limits = limits;
   }
 
   /**
@@ -34,8 +38,8 @@ final class OwnMap {
    */
   static Text of(
       ExperimentReader experiment, UnaryOperator<String> chosen, Folders folders, Limits limits) {
-    OwnMap map = new OwnMap(chosen, new Settings(experiment, key -> Optional.empty(), limits));
-    if (Stream.of("x", "y", "sides").map(chosen).distinct().count() < 3) {
+    OwnMap map = new OwnMap(chosen, experiment, limits);
+    if (ROLES.stream().map(chosen).distinct().count() < 3) {
       throw new Refusal(
           Refusal.WRONG, "Choose three different settings for the axes and the sides.");
     }
@@ -109,10 +113,44 @@ final class OwnMap {
             value ->
                 new Point(
                     prefix + setting.words().apply(value),
-                    value.equals(setting.stated())
+                    value.equals(setting.stated()) && !isMovedByOthers(setting, role)
                         ? List.of()
                         : setting.assignments().apply(value)))
         .toList();
+  }
+
+  private static Settings settingsOf(ExperimentReader experiment, Limits limits) {
+    return new Settings(experiment, key -> Optional.empty(), limits);
+  }
+
+  /**
+   * The present value of a setting needs no assignment, unless it is a default that another
+   * dimension changes, as the kernel does with its rules.
+   */
+  private boolean isMovedByOthers(Setting setting, String role) {
+    String present = setting.words().apply(setting.stated());
+    return !setting.stated().equals(Setting.OWN)
+        && ROLES.stream()
+            .filter(other -> !other.equals(role) && isSafe(chosen.apply(other)))
+            .flatMap(other -> typed(other).map(value -> assignments(chosen.apply(other), value)))
+            .flatMap(assignments -> settings.result().with(assignments, limits).stream())
+            .flatMap(changed -> settingsOf(changed.reader(), limits).find(setting.key()).stream())
+            .anyMatch(moved -> !moved.words().apply(moved.stated()).equals(present));
+  }
+
+  /** A typed key has not passed the guards yet. These name no file and no class. */
+  private static boolean isSafe(String name) {
+    return !name.startsWith(OF_KEY) || List.of("kernel", "machine.memory").contains(key(name));
+  }
+
+  private List<String> assignments(String name, String value) {
+    if (name.startsWith(OF_KEY)) {
+      return List.of(StoredText.checked(key(name), value));
+    }
+    Setting setting = settings.named(name);
+    return value.equals(setting.stated()) || !setting.values().contains(value)
+        ? List.of()
+        : setting.assignments().apply(value);
   }
 
   private Stream<String> typed(String role) {

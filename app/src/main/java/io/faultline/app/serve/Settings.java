@@ -162,14 +162,18 @@ final class Settings {
 
   /** Throws a {@link Refusal} if the experiment has no setting with this key. */
   Setting named(String key) {
-    return applied.stream()
-        .map(Applied::setting)
-        .filter(setting -> setting.key().equals(key))
-        .findFirst()
+    return find(key)
         .orElseThrow(
             () ->
                 new Refusal(
                     Refusal.WRONG, "this experiment has no setting " + Failures.oneLine(key)));
+  }
+
+  Optional<Setting> find(String key) {
+    return applied.stream()
+        .map(Applied::setting)
+        .filter(setting -> setting.key().equals(key))
+        .findFirst();
   }
 
   /** The experiment with all changes. */

@@ -5,14 +5,17 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
+import java.util.regex.Pattern;
 
 /** HOCON from a curve or a file of results, which is parsed without the guard on included files. */
 final class StoredText {
+  private static final Pattern INCLUDE = Pattern.compile("include(?![a-z])");
+
   private StoredText() {}
 
   /** Refuses a text that could include a file. JSON cannot, even if it has that word. */
   static String checked(String text) {
-    if (text.contains("include") && !isJson(text)) {
+    if (INCLUDE.matcher(text).find() && !isJson(text)) {
       throw new Refusal(
           Refusal.FORBIDDEN,
           "the settings of a curve or of saved results may not include other files");

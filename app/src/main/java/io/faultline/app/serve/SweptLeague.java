@@ -10,6 +10,7 @@ import io.faultline.study.measure.WorkloadRuns.Side;
 import io.faultline.study.metrics.ElapsedTime;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Failures;
+import io.faultline.study.table.PatchTable;
 import io.faultline.study.view.ByWorkload;
 import io.faultline.sweep.results.SweepReport;
 import java.util.HashMap;
@@ -50,6 +51,11 @@ final class SweptLeague implements LeagueSource {
   @Override
   public Evidence evidence() {
     return measured.evidence();
+  }
+
+  @Override
+  public List<String> grades() {
+    return PatchTable.of(measured, false, List.of()).grades();
   }
 
   @Override

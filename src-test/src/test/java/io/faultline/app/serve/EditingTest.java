@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.app.serve.EditedTexts.Text;
 import io.faultline.config.ConfigError;
+import io.faultline.config.ExperimentReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +131,33 @@ class EditingTest {
     assertThatThrownBy(() -> accept(SMALL + "swapiness = 1"))
         .isInstanceOf(ConfigError.class)
         .hasMessageContaining("mine.conf line 3");
+  }
+
+  @Test
+  void aMapKeepsTheValueOfItsLabelWhereAnotherAxisChangesTheDefault() {
+    Map<String, String> chosen =
+        Map.of(
+            "x",
+            "kernel",
+            "x.values",
+            "5.4,6.12",
+            "y",
+            "swappiness",
+            "y.values",
+            "60",
+            "sides",
+            "rules.anon-workingset-detection",
+            "sides.values",
+            "off,on",
+            "metric",
+            "slowest",
+            "seeds",
+            "2");
+
+    assertThat(
+            OwnMap.of(ExperimentReader.text("small", SMALL), chosen::get, folders, LIMITS).text())
+        .contains("anon-workingset-detection=true", "anon-workingset-detection=false")
+        .contains("{ name = \"60\", set = [] }");
   }
 
   @Test

@@ -179,7 +179,7 @@ class MapFigureTest {
         .contains(
             "side0 loses",
             "side1 or side2 loses",
-            "undecided",
+            "undecided: too few runs to tell whether a side loses",
             "firm",
             "not validated",
             "Note 1: a setting is refused.")
