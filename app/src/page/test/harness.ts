@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, afterEach } from "node:test";
@@ -56,12 +56,20 @@ export const printed = first.href;
 export const address = `${first.origin}/`;
 export const token = `${first.searchParams.get("token")}`;
 export const authorization = `Bearer ${token}`;
+const downloads = join(folder, "downloads");
+mkdirSync(downloads);
 // Neither browser may reach another host, which both try by themselves.
+// Playwright 1.65 and later need a command that Firefox 153 lacks.
 export const browser = await (process.env.FIREFOX
   ? firefox.launch({
       channel: "moz-firefox",
+      downloadsPath: downloads,
       executablePath: typed("command -v firefox-esr").trim(),
-      firefoxUserPrefs: { "network.dns.disabled": true, "network.proxy.type": 0 },
+      firefoxUserPrefs: {
+        "network.dns.disabled": true,
+        "network.proxy.type": 0,
+        "browser.download.alwaysOpenPanel": false,
+      },
     })
   : chromium.launch({
       executablePath: typed("command -v chromium").trim(),
@@ -80,10 +88,7 @@ const isOwn = (url: string) =>
   url.includes(`${address}`) || url.startsWith(`file://${folder}/`) || url.startsWith("blob:null/");
 page.on("request", (request) => isOwn(request.url()) || troubles.push(request.url()));
 await page.goto(`${printed}#view=advise`);
-afterEach(async () => {
-  await leave();
-  assert.deepEqual(troubles.splice(0), []);
-});
+afterEach(() => assert.deepEqual(troubles.splice(0), []));
 after(async () => {
   await browser.close();
   server.kill();
@@ -104,8 +109,27 @@ export const write = (name: string, text: string | Buffer) => writeFileSync(join
 
 /** The content of the file that a button saves. */
 export async function saved(name: string): Promise<string> {
+  if (process.env.FIREFOX) return savedByFirefox(name);
   const [download] = await Promise.all([page.waitForEvent("download"), press(name)]);
   return read(await download.path());
+}
+
+/** Its driver does not report a download. A file is empty until Firefox renames the finished part. */
+async function savedByFirefox(name: string): Promise<string> {
+  for (const old of readdirSync(downloads)) rmSync(join(downloads, old));
+  await press(name);
+  for (let look = 0; look < 400; look++) {
+    const [file, part] = readdirSync(downloads);
+    const text = file && !part && !file.endsWith(".part") ? read(join(downloads, file)) : "";
+    if (text) return text;
+    await page.waitForTimeout(100);
+  }
+  assert.fail(`${name} has saved nothing`);
+}
+
+/** Waits until an element has the focus. In a headless Firefox, :focus matches nothing. */
+export async function focused(element: Locator): Promise<void> {
+  await page.waitForFunction((each) => each === document.activeElement, await element.elementHandle());
 }
 
 /** Does something that makes the page load its view anew, and waits for that view. */

@@ -47,7 +47,7 @@ test("the keyboard skips the settings, and reaches Play in a few stops", async (
   await page.locator(".fault [aria-current]").waitFor();
   await page.getByRole("button", { name: "Skip to the results" }).press("Enter");
   for (let stop = 0; stop < 2; stop++) await page.keyboard.press("Tab");
-  assert.equal(await page.locator(":focus").innerText(), "Play");
+  assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Play");
   assert.equal(await page.locator("button, a").first().innerText(), "Skip to the results");
 });
 

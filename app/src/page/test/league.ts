@@ -6,6 +6,7 @@ import {
   back,
   cells,
   finished,
+  focused,
   HOSTILE,
   inspect,
   isOnScreen,
@@ -58,5 +59,5 @@ for (const command of ["compare", "sweep"])
     await inspect(`dot-${command}`);
 
     await back();
-    await dot.and(page.locator(":focus")).waitFor();
+    await focused(dot);
   });

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import {
   back,
   finished,
+  focused,
   HOSTILE,
   headline,
   inspect,
@@ -61,7 +62,8 @@ test("pasted text becomes a map whose file gives the same picture on the command
   await finished();
   assert.match(await page.locator(".of-cell").innerText(), /Run A is “Global” and run B is “Per thread”/);
   await back();
-  await page.locator('.cell[data-x="3"][data-y="1"]:focus').waitFor();
+  await drawn();
+  await focused(page.locator('.cell[data-x="3"][data-y="1"]'));
   assert.equal(await headline(), answer);
   assert.equal(await textbox("Vertical axis: key").inputValue(), "processes.p.vmas.v.pages");
 });
@@ -104,7 +106,8 @@ test("served curve files are in the menu, and a link to a cell shows the progres
   await page.getByRole("progressbar").waitFor();
   await finished();
   await reloading(() => page.getByRole("link", { name: "Back to the map" }).click());
-  await page.locator('.cell[data-x="1"][data-y="1"]:focus').waitFor();
+  await drawn();
+  await focused(page.locator('.cell[data-x="1"][data-y="1"]'));
 
   await page.locator('optgroup[label="Curve files"] [value="work/lines.conf"]').waitFor({ state: "attached" });
   await reloading(() => menu("Experiment or results").selectOption("work/lines.conf"));

@@ -73,9 +73,9 @@ class Lane implements Row {
     const [first, last] = [this.frames[0], frameAt(this.frames, clock.to)];
     const faults = (last?.faults[index] ?? 0) - (first?.faults[index] ?? 0);
     const parts = this.overall().flatMap((share, i) => (share > 0 ? `${ACTIVITIES[i]?.name} ${whole(share)}` : []));
-    if (faults > 0) parts.push(`${count(faults)} major faults`);
     const ahead = (last?.readAhead[index] ?? 0) - (first?.readAhead[index] ?? 0);
     if (ahead > 0) parts.push(`${count(ahead)} pages read ahead`);
+    if (faults > 0) parts.push(`${count(faults)} major faults`);
     if (run.finished) parts.push(this.ending);
     const text = `${this.name}${this.runs.length > 1 ? ` in run ${run.name}` : ""}: ${parts.join(", ")}`;
     this.surface.element.ariaLabel = text;

@@ -12,7 +12,7 @@ import { collapses, kills, phases } from "./marks";
 import { Player, type Reel } from "./player";
 import { moment, type Picked, type Plan, type Row } from "./row";
 import { ruler } from "./ruler";
-import { AHEAD, HITS, isShortOfMemory, MEMORY, type Track, WAITS, WINDOWS } from "./tracks";
+import { AHEAD, HITS, isShortOfMemory, MEMORY, readsOnHits, type Track, WAITS, WINDOWS } from "./tracks";
 
 const HELP =
   "Click to place the cursor, and double-click or press Enter to follow the fault there. To zoom, drag, pinch, use Ctrl and the wheel, or press W and S. To pan, drag with Shift or a finger, or press A and D. The arrow keys move the cursor.";
@@ -122,7 +122,7 @@ export class Timeline {
     this.player.next.hidden = windows.length === 0;
     const counters = (...tracks: Track[]) => tracks.flatMap((track) => counter(track, runs, colours, clock));
     const readahead = [
-      ...counters(AHEAD),
+      ...(runs.length > 1 || runs.some(({ film }) => film && readsOnHits(film)) ? counters(AHEAD) : []),
       ...windows,
       ...collapses(runs, clock, this.showStart),
       ...phases(runs, colours, clock),

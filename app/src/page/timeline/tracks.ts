@@ -107,6 +107,12 @@ export const WINDOWS: Track = {
     ).map((series, task) => ({ ...series, since: (frame) => frame.decided[task] })),
 };
 
+/** Whether more was read ahead than the windows of the misses had. Otherwise their track says the same. */
+export function readsOnHits({ frames }: Film): boolean {
+  const [first, last] = [frames[0], frames.at(-1)];
+  return !!first && !!last && sum(last.readAhead) - sum(first.readAhead) > sum(last.pages);
+}
+
 export const AHEAD: Track = {
   name: "Read ahead",
   unit: "pages",
