@@ -32,7 +32,7 @@ record Sides(Choice a, Choice b) {
     Map<String, String> ofB = b.keys();
     Set<String> keys = new TreeSet<>(ofA.keySet());
     keys.addAll(ofB.keySet());
-    TextTable table = new TextTable().left("setting").left(names().get(0)).left(names().get(1));
+    TextTable table = new TextTable().left("setting").left("A").left("B");
     keys.stream()
         .filter(key -> !Objects.equals(ofA.get(key), ofB.get(key)))
         .forEach(key -> table.row(key, ofA.getOrDefault(key, "-"), ofB.getOrDefault(key, "-")));
@@ -41,6 +41,7 @@ record Sides(Choice a, Choice b) {
             ? ""
             : "The section “The experiments” has the texts for the files of these commands.";
     return Block.Section.of(
+        Block.Sentences.of("The runs are " + String.join(" and ", names()) + "."),
         table,
         new Block.Listing("A: " + a.command() + "\nB: " + b.command(), true),
         new Block.Sentences(files.lines().toList()));
