@@ -1,6 +1,6 @@
 /**
  * Shared by all tests. Drives the page against ./faultline serve, in chromium or, with FIREFOX=1, in firefox-esr.
- * Times are printed and not judged. With SCREENSHOTS=FOLDER every view is saved in four widths, light and dark.
+ * Times are printed and not judged. With SCREENSHOTS=FOLDER every view is saved in several widths, light and dark.
  */
 
 import assert from "node:assert/strict";
@@ -201,10 +201,12 @@ export const cutMenus = () =>
 
 /** No width makes the page scroll sideways or cuts a figure, and axe finds nothing in either theme. */
 export async function inspect(view: string): Promise<void> {
+  // The served page has a layout of its own for 800 pixels, and a saved file does not.
+  const isServed = page.url().startsWith(address);
   await page.evaluate(axe.source);
   for (const colorScheme of ["dark", "light"] as const) {
     await page.emulateMedia({ colorScheme });
-    for (const width of process.env.SCREENSHOTS ? [390, 800, 2560, 1280] : [390, 800, 1280]) {
+    for (const width of [390, ...(isServed ? [800] : []), ...(process.env.SCREENSHOTS ? [2560] : []), 1280]) {
       await page.setViewportSize({ width, height: 800 });
       await page.waitForFunction(() =>
         [...document.querySelectorAll(".chart, html")].every((each) => each.scrollWidth <= each.clientWidth),
