@@ -107,7 +107,7 @@ export class RunView implements Stage {
       h(
         "aside",
         { class: "side", "aria-label": "Settings" },
-        h("div", {}, this.source, this.editor.element, this.settingsStatus.element, this.panel.element),
+        h("div", {}, this.source, this.editor.element, this.panel.element),
       ),
       lead,
       this.rest,
@@ -275,7 +275,9 @@ export class RunView implements Stage {
     // The tab that a step of the tour points at must be on the first screen.
     this.tabsFirst ||= !this.origin?.timelineFirst && runs.some(contends);
     // If the experiment is at fault, its run says so.
-    this.settingsStatus.element.hidden = runs.some((run) => !run.finished);
+    const status = this.settingsStatus.element;
+    if (runs.some((run) => !run.finished)) status.remove();
+    else if (!status.isConnected) this.panel.element.before(status);
     const upper = (this.tour ? this.tour.pane : this.tabsFirst) ? this.tabs.element : this.timeline.element;
     if (this.rest.firstChild !== upper) this.rest.prepend(upper);
     const answer = this.answer.element;
