@@ -85,6 +85,14 @@ class HeuristicUseTest {
   }
 
   @Test
+  void lessMemoryIsNotAdvisedIfAKillPreventedTheMisses() {
+    Summary summary = run("PRIVATE, processes.a.vmas.v.pages = 16384, push-out = false");
+
+    assertThat(Headline.of(summary).sentence()).contains("killed");
+    assertThat(summary.heuristic()).isNull();
+  }
+
+  @Test
   void aSeedWithoutMissesIsNoReasonIfAnotherSeedHasThem() {
     HeuristicUse idle = new HeuristicUse(false, List.of(Reason.NO_MISSES));
     assertThat(HeuristicUse.among(Arrays.asList(idle, null))).isNull();

@@ -105,8 +105,8 @@ public record HeuristicUse(boolean choseSome, List<Reason> reasons) {
     }
     if (experiment.machine().pageCluster() == 0 && !experiment.readahead().policy()) {
       reasons.add(Reason.PAGE_CLUSTER);
-    } else if (!chose && reasons.isEmpty()) {
-      reasons.add(Reason.NO_MISSES);
+    } else if (!chose && reasons.isEmpty() && run.killed().isEmpty()) {
+      reasons.add(Reason.NO_MISSES); // Its advice would mislead if a kill prevented the misses.
     }
     return reasons.isEmpty() ? null : new HeuristicUse(chose, List.copyOf(reasons));
   }
