@@ -113,7 +113,7 @@ public final class CompareCommand extends Subcommand {
       paramLabel = "N",
       description =
           "Number of random seeds per combination, at least 2. Default: 20, or 10 with several"
-              + " workloads, or 2 for a trace without jitter, which has no randomness.")
+              + " workloads, or 2 for a trace with no jitter and constant drives.")
   private @Nullable Integer seeds;
 
   @Mixin private final BudgetOption budget = new BudgetOption();
