@@ -138,7 +138,7 @@ test("text that is too large, names a file elsewhere or loads a class is refused
   }
   writeFileSync(join(folder, "large.conf"), "#".repeat(5 << 20));
   await page.locator(".editor [type=file]").setInputFiles(join(folder, "large.conf"));
-  await page.getByText("at most 4 MiB").waitFor();
+  await page.getByRole("status").getByText("at most 4 MiB").waitFor();
 
   await field.fill('include "inside.conf"\nreadahead.algorithm = example.Doubling');
   await press("Run");
