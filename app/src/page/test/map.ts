@@ -153,7 +153,7 @@ test("a sweep opens as a map whose choices stay in the link, and keeps its slice
 
 test("a cell that the map lacks is refused with a way back", async () => {
   await link({ "m.source": "work/curve", "m.cell": "0.0.0" });
-  assert.match(await page.getByRole("alert").innerText(), /contains no map/);
+  await page.getByRole("alert").getByText("contains no map").waitFor();
   await page.getByRole("link", { name: "Back to the map" }).waitFor();
 });
 
