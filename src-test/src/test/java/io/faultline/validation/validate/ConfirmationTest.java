@@ -74,7 +74,7 @@ class ConfirmationTest {
   void oneSeedIsTooFewForAnyOutcome() throws InterruptedException {
     seeds = 1;
     assertThat(text(null, QUICK, 500))
-        .contains("Too few seeds to be sure. With 1 seed, the decrease is confirmed: ");
+        .contains("Too few seeds to be sure. With 1 seed, the decrease seems confirmed: ");
   }
 
   @Test

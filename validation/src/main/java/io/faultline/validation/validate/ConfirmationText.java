@@ -164,11 +164,11 @@ record ConfirmationText(
     } else {
       claim = predicted.effect().change() > 0 ? "increase" : "decrease";
     }
-    String outcome = claim + " is " + change.outcome(predicted);
+    String seeds = Figures.count(change.recorded().other().runs().size(), "seed");
     return change.needsMoreSeeds()
-        ? "Too few seeds to be sure. With %s, the %s"
-            .formatted(Figures.count(change.recorded().other().runs().size(), "seed"), outcome)
-        : "The " + outcome;
+        ? "Too few seeds to be sure. With %s, the %s seems %s"
+            .formatted(seeds, claim, change.outcome(predicted))
+        : "The %s is %s".formatted(claim, change.outcome(predicted));
   }
 
   private static String inWords(Difference difference) {
