@@ -108,7 +108,7 @@ public final class CurveCommand extends Subcommand {
       description =
           "Number of random seeds per value, at least 2. Default: "
               + CurveRequest.USUAL_SEEDS
-              + ", or 1 for a trace without --x.")
+              + ", or 1 for a trace without --x, --line and --metric.")
   private @Nullable Integer seeds;
 
   @Option(

@@ -239,6 +239,20 @@ class TraceAnswerTest {
   }
 
   @Test
+  void linesOverMemoryAreComparedWithSeveralSeedsBecauseTheDriveVaries() {
+    Typed typed =
+        typed(
+            "curve",
+            trace.toString(),
+            "--line",
+            "a:machine.page-cluster=2",
+            "--line",
+            "b:machine.page-cluster=3");
+
+    assertThat(typed.out()).as(typed.err()).contains("mean of 10 seeds");
+  }
+
+  @Test
   void aLimitWithoutMemoryEnoughToRunIsAPointWithoutAValue() {
     Typed typed = typed("curve", trace.toString(), "--set", "swap.a.size=2MiB");
 

@@ -178,7 +178,7 @@ final class CurveEffects {
         whole.obstacle() == null ? whole.grade() : null);
   }
 
-  /** The sign of a change, or 0 if it may be chance. A curve with one seed has no randomness. */
+  /** The sign of a change, or 0 if it may be chance. A file sets one seed if nothing varies. */
   private int direction(Difference difference) {
     Effect effect = difference.effect();
     return effect.isBeyondChance() || seeds == 1 ? (int) Math.signum(effect.change()) : 0;

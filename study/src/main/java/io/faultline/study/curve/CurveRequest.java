@@ -98,7 +98,8 @@ public record CurveRequest(
               + " KEY=VALUES to choose the x axis, or name a bundled curve: "
               + String.join(", ", CurvePlan.BUNDLED.names()));
     }
-    int usual = program.isPresent() ? 1 : USUAL_SEEDS;
+    // A program's table over memory calls no difference significant, so one seed is enough.
+    int usual = program.isPresent() && lines.isEmpty() && metric == null ? 1 : USUAL_SEEDS;
     return new CurvePlan(
         written.map(CurvePlan::title).orElse(""),
         written.map(CurvePlan::experiment).orElse(inputs.typed()),
