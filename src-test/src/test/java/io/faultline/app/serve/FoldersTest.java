@@ -89,7 +89,7 @@ class FoldersTest {
     work(folder, "results.csv", header + "/0,a,1,9,,6/1,b,1,9,1,6");
 
     assertThat(findings(folder))
-        .contains(idle.note("The selected heuristic (with x=b)"))
+        .contains(idle.note("The selected algorithm (with x=b)"))
         .anyMatch(line -> line.startsWith("Changing x from a to b had no effect"));
   }
 

@@ -132,7 +132,7 @@ public final class IdleSettings {
     }
     List<Map<String, String>> all = cells.stream().map(Cell::place).toList();
     List<String> notes = new ArrayList<>();
-    places.forEach((use, some) -> notes.add(use.note("The selected heuristic" + aside(some, all))));
+    places.forEach((use, some) -> notes.add(use.note("The selected algorithm" + aside(some, all))));
     return notes;
   }
 

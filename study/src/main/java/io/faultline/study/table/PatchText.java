@@ -54,7 +54,7 @@ public final class PatchText {
    */
   public Document leagueScreen(Terminal terminal, Document last) {
     LeagueText text = Objects.requireNonNull(league);
-    Block more = Sentences.of("--all shows each workload, and --out DIR saves the figure.");
+    Block more = Sentences.of("--all shows each workload. With --out, league.svg is the figure.");
     Screen screen =
         new Screen()
             .always(answer())
