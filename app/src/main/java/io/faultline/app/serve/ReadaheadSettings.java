@@ -81,7 +81,8 @@ final class ReadaheadSettings {
                   scope.equals("task") && own.canBeMadePrivate()
                       ? List.of("readahead.scope=task")
                       : List.of("readahead=cluster", "readahead.scope=" + scope);
-            });
+            },
+        Doubt.EACH);
   }
 
   /** The proposed patch has its own switch, and is no choice of algorithm. */
