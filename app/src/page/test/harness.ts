@@ -141,13 +141,19 @@ export async function reloading(action: () => Promise<unknown>): Promise<void> {
 export const back = () => reloading(() => page.evaluate(() => history.back()));
 export const forward = () => reloading(() => page.evaluate(() => history.forward()));
 
-/** Whether all of an element can be seen without scrolling. */
-export const isOnScreen = (element: Locator) =>
-  element.evaluate((each) => {
-    const { top, bottom, left, right } = each.getBoundingClientRect();
-    const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-    return top >= 0 && bottom <= innerHeight + 1 && (each.contains(hit) || !!hit?.contains(each));
-  });
+/** Whether all of an element can be seen without scrolling, once the page has redrawn it and scrolled to it. */
+export async function isOnScreen(element: Locator): Promise<boolean> {
+  for (let attempt = 0; attempt < 50; attempt++) {
+    const seen = await element.evaluate((each) => {
+      const { top, bottom, left, right } = each.getBoundingClientRect();
+      const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+      return top >= 0 && bottom <= innerHeight + 1 && (each.contains(hit) || !!hit?.contains(each));
+    });
+    if (seen) return true;
+    await page.waitForTimeout(100);
+  }
+  return false;
+}
 
 /** A page reloads itself when a test changes its file, which can interrupt the first attempt. */
 async function leave(): Promise<void> {
