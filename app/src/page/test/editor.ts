@@ -35,6 +35,7 @@ const shows = (size: string) => page.getByRole("heading", { name: `swapped in ${
 /** Opens the editor without the draft of an earlier test, and waits for its text. */
 async function edit(state: Record<string, string>): Promise<void> {
   await link(state);
+  await finished(); // In Firefox, a click can miss its button while the page is being built.
   await page.evaluate(() => {
     for (const storage of [localStorage, sessionStorage]) storage.removeItem("draft");
   });

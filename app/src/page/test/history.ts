@@ -37,6 +37,7 @@ test("Back and Forward move through settings and experiments", async () => {
 test("Back and Forward move through the steps of a tour and its end", async () => {
   const title = () => page.locator(".tour h2").innerText();
   await link({ view: "tour", "tour.step": "4", "tour.name": "trap" });
+  await finished();
   await press("Next");
   await press("Finish");
   await back();
@@ -51,6 +52,7 @@ test("Back and Forward move through the steps of a tour and its end", async () =
 
 test("a reload keeps the run whose settings are shown, and Back closes run B", async () => {
   await open("sequential");
+  await finished();
   await press("Compare with a second run");
   await press("Run A");
   await reloading(() => page.reload());
