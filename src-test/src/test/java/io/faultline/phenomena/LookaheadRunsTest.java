@@ -67,10 +67,10 @@ class LookaheadRunsTest {
   void aScanIsNotThrottledWhileReclaimTakesTheLastCachedFiles() {
     assertSlowestLosesLittle(
         """
-        machine.memory = 3584KiB, devices.d.model = nvme, swap.s { device = d, size = 16MiB }
+        machine.memory = 4608KiB, devices.d.model = nvme, swap.s { device = d, size = 16MiB }
         files.f { device = d, size = 1MiB }
         processes.reader.tasks.t { file = f, pattern = sequential }
-        processes.scan { vmas.v.pages = 1024, tasks.t { vma = v, pattern = sequential } }
+        processes.scan { vmas.v.pages = 1280, tasks.t { vma = v, pattern = sequential } }
         """);
   }
 
@@ -79,10 +79,10 @@ class LookaheadRunsTest {
   void randomWritersAtTheirLimitAreNoConvoy() {
     assertSlowestLosesLittle(
         """
-        kernel = "7.3", machine.cpus = 4, init = parallel, groups.g.memory-max = 4MiB
+        kernel = "7.3", machine.cpus = 4, init = parallel, groups.g.memory-max = 6MiB
         devices.d.model = hard-disk, swap.s { device = d, size = 32MiB }
         processes.p {
-          copies = 2, group = g, vmas.v.pages = 2048
+          copies = 2, group = g, vmas.v.pages = 3072
           tasks.t { vma = v, write = true, pattern = hot-cold, hot-share = 0.2, hot-accesses = 0.9, passes = 2 }
         }
         """);
@@ -103,6 +103,19 @@ class LookaheadRunsTest {
 
     assertThat(assertThatRun(both.set(LOOKAHEAD)).value(reader))
         .isLessThan(1.4 * assertThatRun(both).value(reader));
+  }
+
+  @Tag("integration")
+  @Test
+  void theReaderOfAFileGetsTheMemoryThatIsStillFree() {
+    assertSlowestLosesLittle(
+        """
+        machine.memory = 11008KiB, devices.d.model = nvme, swap.a { device = d, size = 9MiB }
+        files.f { device = d, size = 8MiB }
+        processes.p1 { vmas.v.pages = 512, tasks.t { vma = v, pattern = zipf, exponent = 0.9, passes = 4 } }
+        processes.p2.tasks.t { file = f, pattern = strided, stride = 16, passes = 2 }
+        processes.p3 { vmas.v.pages = 64, tasks.t { vma = v, pattern = sequential } }
+        """);
   }
 
   private static void assertSlowestLosesLittle(String experiment) {

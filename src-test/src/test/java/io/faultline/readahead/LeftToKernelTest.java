@@ -98,7 +98,7 @@ public class LeftToKernelTest {
     String log = directory.resolve("e.jsonl").toString();
 
     assertThat(Typed.typed("run", file, "--events", log).out().replaceAll("\\s+", " "))
-        .contains("lookahead chose none", "left misses to Linux", "3 MiB of memory or less")
+        .contains("lookahead chose none", "left misses to Linux", "less than 4 MiB of memory")
         .doesNotContain("keeps its own state");
     assertThat(Typed.typed("explain", log, "--task", "db.a-scan").out())
         .contains("lookahead decided none of these windows");

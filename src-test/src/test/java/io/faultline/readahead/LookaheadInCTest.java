@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class LookaheadInCTest {
 
-  /** These have every drive, zswap, tmpfs, a convoy, and tiny, full and free memory. */
+  /** These have every drive, zswap, tmpfs, a convoy, and small, full and free memory. */
   private static final String ROWS =
       "tight-scans-nvme neighbor-sata sparse-cloud neighbor-hdd full-pool-zswap service-nvme postgres"
           + " two-writers-hdd matrix-cloud go";
@@ -40,6 +40,19 @@ class LookaheadInCTest {
       processes.q { copies = 2, vmas.v.pages = 64, tasks.t { vma = v, pattern = sequential, think = 200us } }
       """;
 
+  /** Nor has one a tiny cgroup, or a convoy with little memory. */
+  private static final String CRAMPED =
+      """
+      kernel = "7.3", machine.cpus = 4, intersperse = 1
+      groups { g.memory-max = 4MiB, tiny.memory-max = 512KiB }
+      devices.d.model = hard-disk, swap.s { device = d, size = 32MiB }
+      processes.p {
+        copies = 3, group = g, vmas.v { pages = 1024, populate = true }
+        tasks.t { vma = v, pattern = sequential }
+      }
+      processes.q { group = tiny, vmas.v.pages = 64, tasks.t { vma = v, pattern = random, accesses = 5 } }
+      """;
+
   private static final Pattern PRICE = Pattern.compile("(#define PRICE_\\w+\\s+)(\\d+)");
 
   /** The faults of one emulated run, as input for the replay, and what Java decided. */
@@ -55,6 +68,7 @@ class LookaheadInCTest {
       log(row, Scenario.of("readahead/" + row));
     }
     log("files", Scenario.text(WITH_FILES));
+    log("cramped", Scenario.text(CRAMPED));
   }
 
   private static void log(String name, Scenario scenario) throws IOException {

@@ -133,11 +133,37 @@ class LookaheadTest {
 
   @Test
   void fullMemoryWithCachedFilesIsLeftToLinux() {
-    touch(100, i -> i);
+    assertThat(policy.task(0).filePages(128).miss(1000).reads()).isNotEqualTo(Reads.KERNEL);
+    assertThat(policy.task(1).filePages(129).miss(2000).reads()).isEqualTo(Reads.KERNEL);
 
-    assertThat(policy.filePages(128).miss(1000).reads()).isNotEqualTo(Reads.KERNEL);
-    assertThat(policy.filePages(129).miss(2000).reads()).isEqualTo(Reads.KERNEL);
-    assertThat(policy.room(100_000).filePages(50_000).miss(3000).pages()).isNotEmpty();
+    policy.task(2).room(100_000).filePages(50_000);
+    touch(100, i -> i);
+    assertThat(misses).isLessThan(8);
+  }
+
+  @Test
+  void aGrowingPageCacheIsLeftToLinuxForAWhile() {
+    policy.room(100_000).filePages(10).miss(4000);
+    policy.filePages(11);
+    touch(255, i -> i);
+    assertThat(misses).isEqualTo(255);
+
+    assertThat(touch(255).pages()).isNotEmpty();
+  }
+
+  @Test
+  void aDriveIsLeftToLinuxWhileATinyCgroupNeedsIt() {
+    policy.task(1).usage(255).miss(4000);
+
+    assertThat(policy.task(0).usage(2048).miss(0).reads()).isEqualTo(Reads.KERNEL);
+  }
+
+  @Test
+  void aConvoyWhoseBlocksDoNotFitIsLeftToLinux() {
+    policy.backing(Backing.ROTATING).usage(1535);
+    policy.task(0).miss(0);
+
+    assertThat(policy.task(1).miss(1).reads()).isEqualTo(Reads.KERNEL);
   }
 
   @Test
@@ -229,15 +255,15 @@ class LookaheadTest {
 
   @ParameterizedTest
   @EnumSource(names = {"SOLID_STATE", "ROTATING", "ZSWAP"})
-  void aTinyCgroupIsLeftToLinux(Backing backing) {
-    policy.usage(767).backing(backing);
+  void aSmallCgroupIsLeftToLinux(Backing backing) {
+    policy.usage(1023).backing(backing);
 
     assertThat(policy.miss(0).reads()).isEqualTo(Reads.KERNEL);
     assertThat(policy.hit(1).reads()).isEqualTo(Reads.KERNEL);
   }
 
   @Test
-  void theMissesOfATinyCgroupStillLimitItsNeighbor() {
+  void theMissesOfASmallCgroupStillLimitItsNeighbor() {
     touch(1000, i -> i);
     policy.task(1).usage(256).miss(4000);
     policy.task(0).usage(2048).readsInFlight(300);

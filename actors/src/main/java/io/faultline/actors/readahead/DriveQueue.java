@@ -21,6 +21,9 @@ final class DriveQueue {
   /** Linux's own largest window, besides the page that missed. */
   private static final int SMALL_WINDOW = 7;
 
+  /** So few pages can all be under writeback, and reclaim kills if their writes wait too long. */
+  private static final int TINY_MEMORY = 256;
+
   private static final int SHARED_DISK_PAGES = 64;
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
@@ -33,16 +36,7 @@ final class DriveQueue {
   /** The last miss of another thread than {@link #lastTask}. */
   private long otherMiss = LONG_AGO;
 
-  private long filePages = Long.MAX_VALUE;
-  private long lastFileRead = LONG_AGO;
-
-  /** The policy is not told of reads of files, but they make the page cache grow. */
-  void watchFiles(Fault fault) {
-    if (fault.filePages() > filePages) {
-      lastFileRead = fault.nanos();
-    }
-    filePages = fault.filePages();
-  }
+  private long tinyMiss = LONG_AGO;
 
   void missed(Fault fault) {
     long quiet = fault.quietLatency().orElse(0);
@@ -58,6 +52,7 @@ final class DriveQueue {
     otherMiss = otherMiss(fault);
     lastTask = fault.task();
     lastMiss = fault.nanos();
+    tinyMiss = fault.capacity() < TINY_MEMORY ? lastMiss : tinyMiss;
   }
 
   /** Whether a request costs much more than the transfer of a page. */
@@ -70,9 +65,14 @@ final class DriveQueue {
     return !rotates(fault) && bestLatency > 0 && latency(fault) > bestLatency + bestLatency / 4;
   }
 
-  /** Whether another thread has lately missed, or read a file that may be on this drive. */
+  /** Whether another thread has lately missed. */
   boolean isShared(Fault fault) {
-    return fault.nanos() - Math.max(otherMiss(fault), lastFileRead) < 16 * latency(fault);
+    return isRecent(fault, otherMiss(fault));
+  }
+
+  /** Whether a tiny cgroup has lately missed. */
+  boolean servesTinyMemory(Fault fault) {
+    return isRecent(fault, tinyMiss);
   }
 
   /** The most pages that a fault may add to the queue. A miss may always match Linux's window. */
@@ -107,6 +107,10 @@ final class DriveQueue {
 
   private long otherMiss(Fault fault) {
     return fault.task() == lastTask ? otherMiss : lastMiss;
+  }
+
+  private static boolean isRecent(Fault fault, long nanos) {
+    return fault.nanos() - nanos < 16 * latency(fault);
   }
 
   private static long latency(Fault fault) {

@@ -50,7 +50,7 @@ public final class Lookahead implements ReadaheadPolicy {
    * Less memory is left to Linux. One batch of reclaim is a large part of it, so any other reads
    * can make reclaim take the pages that are needed next, or find so many under I/O that it kills.
    */
-  private static final int SMALL_MEMORY = 768;
+  private static final int SMALL_MEMORY = 1024;
 
   /**
    * Less free memory than this is soon used up, and what was read on a guess is then in the way.
@@ -60,7 +60,7 @@ public final class Lookahead implements ReadaheadPolicy {
   private static final int POLITE_FAULTS = 64;
   private static final int WARY_FAULTS = 255;
 
-  /** A thread's state. With {@link Odds} and {@link Stride}, it has 152 bytes in C. */
+  /** A thread's state. With {@link Odds} and {@link Stride}, it has 156 bytes in C. */
   private static final class Reader {
     final Odds odds = new Odds();
     final Stride stride = new Stride();
@@ -68,7 +68,8 @@ public final class Lookahead implements ReadaheadPolicy {
     int credit = FIRST_CREDIT; // u16
     int guesses; // u16, the slots that it may read without any odds
     int polite; // u8, the faults for which it still leaves gaps for others on its CPU
-    int wary; // u8, the faults that it still leaves to Linux because of cached files
+    int wary; // u8, the faults that it still leaves to Linux, to do no harm
+    long filePages = Long.MAX_VALUE; // u32, at its previous fault
 
     void count(Fault fault, boolean miss) {
       clock = (clock + 1) & 0xffff;
@@ -152,16 +153,21 @@ public final class Lookahead implements ReadaheadPolicy {
 
     Reads choose() {
       reader.count(fault, miss);
-      area.queue.watchFiles(fault);
       int stride = reader.stride.at(fault.page());
       stride = stride <= area.queue.denseStride(fault, full) ? 1 : stride;
       Trail trail = area.footprints.follow(fault, reader.clock, horizon, stride, reader.odds);
-      if (competesWithFiles()) {
+      boolean harms = competesWithFiles() || area.queue.servesTinyMemory(fault);
+      reader.wary = harms ? WARY_FAULTS : Math.max(0, reader.wary - 1);
+      reader.filePages = fault.filePages();
+      if (reader.wary > 0) {
         return Reads.KERNEL;
       }
       if (rotating) {
         boolean due = miss || area.convoy.entersBlock(fault);
         if (area.convoy.includes(fault, !full || reader.stride.isShort())) {
+          if (horizon < 3 * Convoy.BLOCK) { // Its blocks would be evicted before their use.
+            return Reads.KERNEL;
+          }
           return due ? readBlocks() : Reads.NONE;
         }
       }
@@ -186,16 +192,13 @@ public final class Lookahead implements ReadaheadPolicy {
     }
 
     /**
-     * Reclaim may evict a file's page that is in use, and keep one that is never used. And while it
-     * takes the last cached files, a faster thread would join it and be throttled.
+     * A page cache that grows needs the drive, and soon the free memory. In full memory, reclaim
+     * may evict a file's page that is in use, and keep one that is never used. And while it takes
+     * the last cached files, a faster thread would join it and be throttled.
      */
     private boolean competesWithFiles() {
-      if (!full) {
-        return false;
-      }
-      boolean cached = fault.filePages() > fault.capacity() / 16;
-      reader.wary = cached ? WARY_FAULTS : Math.max(0, reader.wary - 1);
-      return reader.wary > 0;
+      return fault.filePages() > reader.filePages
+          || (full && fault.filePages() > fault.capacity() / 16);
     }
 
     /** The most pages that memory and the drive leave to this fault. */
