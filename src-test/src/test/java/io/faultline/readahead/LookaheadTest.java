@@ -256,7 +256,7 @@ class LookaheadTest {
   @ParameterizedTest
   @EnumSource(names = {"SOLID_STATE", "ROTATING", "ZSWAP"})
   void aSmallCgroupIsLeftToLinux(Backing backing) {
-    policy.usage(1023).backing(backing);
+    policy.usage(999).backing(backing);
 
     assertThat(policy.miss(0).reads()).isEqualTo(Reads.KERNEL);
     assertThat(policy.hit(1).reads()).isEqualTo(Reads.KERNEL);

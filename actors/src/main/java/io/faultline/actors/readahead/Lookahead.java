@@ -50,7 +50,7 @@ public final class Lookahead implements ReadaheadPolicy {
    * Less memory is left to Linux. One batch of reclaim is a large part of it, so any other reads
    * can make reclaim take the pages that are needed next, or find so many under I/O that it kills.
    */
-  private static final int SMALL_MEMORY = 1024;
+  private static final int SMALL_MEMORY = 1000;
 
   /**
    * Less free memory than this is soon used up, and what was read on a guess is then in the way.
