@@ -28,7 +28,7 @@ class LightLocksTest {
   }
 
   /** One wait can change which thread wins a race, so only the median of the times has a bound. */
-  @Tag("integration")
+  @Tag("long-checks")
   @Test
   void theOmittedWaitsAreSmallInEveryPreset() {
     List<Double> changes = new ArrayList<>();

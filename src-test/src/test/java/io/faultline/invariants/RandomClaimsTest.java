@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RandomClaimsTest {
 
   private static final int QUICK_SEEDS = 6;
-  private static final int SEEDS = 150;
+  private static final int SEEDS = 210;
 
   /** One seed in so many is an experiment with any feature, and the others are contentions. */
   private static final int ANY_FEATURE = 3;

@@ -99,7 +99,7 @@ class ExplorationTest {
     assertThat(WRITEBACK.explore(2).assertNoFailure().runs()).isGreaterThan(1000);
   }
 
-  @Tag("integration")
+  @Tag("long-checks")
   @Test
   void theSearchFindsTheCorruptionAmongThousandsOfEvents() {
     Scenario large =

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks without any search that each planted bug exists, and needs the holds that it claims. */
-@Tag("integration")
 class PlantedBugsTest {
   private static final int SAMPLES = 200;
 
@@ -27,6 +26,7 @@ class PlantedBugsTest {
     return bugs().stream().filter(bug -> bug.holds() > 1);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("bugs")
   void itPassesWithoutHolds(PlantedBug bug) {
@@ -38,6 +38,7 @@ class PlantedBugsTest {
         .hasSizeGreaterThanOrEqualTo(1000);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("bugs")
   void itsWitnessFails(PlantedBug bug) {
@@ -46,6 +47,7 @@ class PlantedBugsTest {
         .hasMessageContaining(bug.symptom());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("bugsWithSeveralHolds")
   void itsWitnessNeedsEveryHold(PlantedBug bug) {
@@ -56,6 +58,7 @@ class PlantedBugsTest {
     }
   }
 
+  @Tag("long-checks")
   @ParameterizedTest
   @MethodSource("bugsWithSeveralHolds")
   void sampledSchedulesWithFewerHoldsPass(PlantedBug bug) {

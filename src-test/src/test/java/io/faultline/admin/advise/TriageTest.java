@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Advice for real reports and incidents. evidence/README.md has their true causes. */
-@Tag("integration")
 class TriageTest {
   private static final String EVIDENCE = "src/test/resources/evidence/";
   private static final GoalChoice FAST = GoalChoice.of(null, null, null);
@@ -47,6 +46,7 @@ class TriageTest {
     return ((Advice.Ranged) advice).ranges().workloads();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -77,6 +77,7 @@ class TriageTest {
             "\"set\"", "\"effects\"", "\"killedNow\"", "\"lines\"", "\"overall\"", "\"diagnosis\"");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -110,6 +111,7 @@ class TriageTest {
     assertThat(Reply.of(advice).candidates()).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void theGoalResponsiveAlsoRaisesTheLimitOfAKilledPod() throws Exception {
     assertThat(
@@ -118,6 +120,7 @@ class TriageTest {
         .contains("at 500 MiB");
   }
 
+  @Tag("integration")
   @Test
   void aSlowDriveGetsZramWithTheRangeOverAllWorkloads() throws Exception {
     Advice advice =
@@ -144,6 +147,7 @@ class TriageTest {
         .endsWith(range.high());
   }
 
+  @Tag("integration")
   @Test
   void theGoalSmallTakesTheHighestLimitThatAWorkloadNeeds() throws Exception {
     Path unit =
@@ -167,6 +171,7 @@ class TriageTest {
     assertThat(advice.scripts().get("try.sh")).contains("pg@15-main.service");
   }
 
+  @Tag("integration")
   @Test
   void aKillAtTheEndOfALongLogIsFound() throws Exception {
     Path log =
@@ -195,6 +200,7 @@ class TriageTest {
     return advice("", Files.writeString(directory.resolve("log"), log).toString(), FAST, null);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "980, 8324326, 980 KiB of memory and 31.8 GiB of swap, outside the range",
@@ -210,6 +216,7 @@ class TriageTest {
     assertThat(verdict(advice).runs()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void theWorkloadsIncludeTheVictimsSwapAndTheAnswerComesFirst() throws Exception {
     Advice advice = ofCgroupKill("/lxc/39004", 4096, 1024);
@@ -221,6 +228,7 @@ class TriageTest {
     assertThat(workloads(advice).get(0).description()).contains("grows to 11.2 MiB");
   }
 
+  @Tag("integration")
   @Test
   void theRecommendationHasTheRealNameAndSaysWhatItAssumes() throws Exception {
     String slice = "kubepods-burstable-pod11111111_2222_3333_4444_555555555555.slice";
@@ -231,6 +239,7 @@ class TriageTest {
     assertThat(advice.screen(false).text()).contains("follows from that assumed growth", "-Xmx");
   }
 
+  @Tag("integration")
   @Test
   void aLaterReadingDoesNotSizeTheNeedAndOnlyAPipeGetsTheScript() throws Exception {
     Advice advice = advice("../consistency", "kill-lines.log free-after-restart.txt", FAST, 2048);
@@ -246,6 +255,7 @@ class TriageTest {
     assertThat(Json.text(advice)).contains("add_swap_file");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "driver-memory-tail.log, More swap cannot help",
@@ -259,6 +269,7 @@ class TriageTest {
     assertThat(advice.scripts()).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void memoryThatNoProcessOwnsGetsNoSwapFile() throws Exception {
     Advice advice = advice("reports", "anonymous-without-owner.log", FAST, null);
@@ -268,6 +279,7 @@ class TriageTest {
   }
 
   /** These remedies cured the incidents in the guest; see trial/README.md. */
+  @Tag("long-checks")
   @ParameterizedTest
   @CsvSource({
     "awk-at-memory-max, memory.max",
