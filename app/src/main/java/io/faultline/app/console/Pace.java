@@ -56,6 +56,11 @@ final class Pace {
    */
   private static final long MANY = 10_000;
 
+  /** After so many items, the rest is expected to be at most this much slower. */
+  private static final int SOME_ITEMS = 100;
+
+  private static final double SLOWDOWN = 4;
+
   private static final double HIGHEST_SHARE = 0.999;
 
   private record Seen(long elapsedNanos, double count) {
@@ -181,7 +186,12 @@ final class Pace {
     double overall = Math.max(last.rateSince(start), last.rateSince(cold));
     double lately = last.rateSince(recent.element());
     // One long run can take all of the recent time.
-    return lately <= 0 ? overall : Math.min(overall, lately);
+    return lately <= 0 ? overall : Math.min(overall, Math.max(lately, slowest(overall)));
+  }
+
+  /** The many items that are done say more about the rest than a few slow ones do. */
+  private double slowest(double overall) {
+    return last.count - start.count >= SOME_ITEMS ? overall / SLOWDOWN : 0;
   }
 
   /** The highest rate over any span that ends now and is long enough; 0 if it is not known. */

@@ -157,6 +157,16 @@ class PaceTest {
   }
 
   @Test
+  void oneLongRunAmongHundredsDoesNotPromiseADay() {
+    Pace search = new Pace("runs", 4400, 0, () -> cpuNanos);
+    for (int second = 1; second < 120; second++) {
+      search.after(second * SECOND, second <= 100 ? 12 * second : 1200 + second / 1000.0);
+    }
+
+    assertThat(search.after(120 * SECOND, 1200.12)).endsWith("about 21 min left");
+  }
+
+  @Test
   void runsThatTakeLongStillGiveAnEstimate() {
     for (int second = 1; second < 40; second++) {
       pace.after(second * SECOND, second < 20 ? 0 : 80);
