@@ -163,7 +163,7 @@ class PaceTest {
       search.after(second * SECOND, second <= 100 ? 12 * second : 1200 + second / 1000.0);
     }
 
-    assertThat(search.after(120 * SECOND, 1200.12)).endsWith("about 21 min left");
+    assertThat(search.after(120 * SECOND, 1200.12)).endsWith("about 20 min left");
   }
 
   @Test
