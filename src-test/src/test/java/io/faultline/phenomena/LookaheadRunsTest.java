@@ -118,6 +118,20 @@ class LookaheadRunsTest {
         """);
   }
 
+  @Test
+  void aRandomReaderThatIsLeftToLinuxKeepsTheHitsOfAScan() {
+    assertSlowestLosesLittle(
+        """
+        kernel = "6.12", machine { lru = mglru, vma-ra-enabled = false }, groups.t.memory-max = 3684KiB
+        devices.d.model = nvme, swap.a { device = d, size = 8MiB }, objects.o.pages = 512
+        processes.p {
+          group = t, vmas.v.pages = 512
+          tasks.scan { object = o, access = map, pattern = sequential }
+          tasks.lookup { vma = v, pattern = random, passes = 4 }
+        }
+        """);
+  }
+
   private static void assertSlowestLosesLittle(String experiment) {
     Scenario linux = Scenario.text(experiment);
 

@@ -44,6 +44,12 @@ class LookaheadTest {
     IntStream.range(0, count).map(page).forEach(this::touch);
   }
 
+  /** A thread's first fault is left to Linux, whatever the other rules say. */
+  private void skipFirstFaults() {
+    policy.task(0).miss(3000);
+    policy.task(1).miss(3500);
+  }
+
   /** The pages from 0 to 4095 in an order that follows from a seed. */
   private static int[] shuffled(long seed) {
     return new Random(seed).ints(0, 4096).distinct().limit(4096).toArray();
@@ -99,8 +105,8 @@ class LookaheadTest {
 
   @Test
   void withFreeMemoryEachUsedPageEarnsMoreSlotsAroundAMiss() {
-    policy.room(100_000);
-    assertThat(policy.miss(100).pages()).containsExactlyInAnyOrder(98, 99, 101, 102);
+    policy.room(100_000).miss(2000); // It is left to Linux, but earns its four guesses.
+    assertThat(policy.miss(100).pages()).hasSize(8).allMatch(page -> Math.abs(page - 100) <= 4);
     assertThat(policy.miss(700).pages()).containsExactlyInAnyOrder(698, 699, 701, 702);
 
     IntStream.of(102, 698, 98, 702, 99).forEach(policy::hit);
@@ -115,6 +121,8 @@ class LookaheadTest {
     policy.backing(Backing.ROTATING);
     policy.mapping(0).layout(0, IntStream.range(0, 200).map(page -> 2 + 2 * page).toArray());
     policy.mapping(1).layout(0, IntStream.range(0, 200).map(page -> 3 + 2 * page).toArray());
+    policy.mapping(2);
+    skipFirstFaults();
     assertThat(policy.task(0).mapping(0).miss(0).slots()).isEmpty();
 
     assertThat(policy.task(1).mapping(1).miss(0).slots())
@@ -126,6 +134,7 @@ class LookaheadTest {
   @Test
   void threadsFarApartOnADiskAreNoConvoy() {
     policy.backing(Backing.ROTATING);
+    skipFirstFaults();
     policy.task(0).miss(0);
 
     assertThat(policy.task(1).miss(2000).slots()).isEmpty();
@@ -133,6 +142,9 @@ class LookaheadTest {
 
   @Test
   void fullMemoryWithCachedFilesIsLeftToLinux() {
+    policy.filePages(129).room(100_000);
+    skipFirstFaults();
+    policy.room(0);
     assertThat(policy.task(0).filePages(128).miss(1000).reads()).isNotEqualTo(Reads.KERNEL);
     assertThat(policy.task(1).filePages(129).miss(2000).reads()).isEqualTo(Reads.KERNEL);
 
@@ -153,6 +165,7 @@ class LookaheadTest {
 
   @Test
   void aDriveIsLeftToLinuxWhileATinyCgroupNeedsIt() {
+    skipFirstFaults();
     policy.task(1).usage(255).miss(4000);
 
     assertThat(policy.task(0).usage(2048).miss(0).reads()).isEqualTo(Reads.KERNEL);
@@ -161,6 +174,7 @@ class LookaheadTest {
   @Test
   void aConvoyWhoseBlocksDoNotFitIsLeftToLinux() {
     policy.backing(Backing.ROTATING).usage(1535);
+    skipFirstFaults();
     policy.task(0).miss(0);
 
     assertThat(policy.task(1).miss(1).reads()).isEqualTo(Reads.KERNEL);
@@ -168,11 +182,41 @@ class LookaheadTest {
 
   @Test
   void withFullMemoryADiskIsLeftToLinuxUntilThereIsATrail() {
-    policy.backing(Backing.ROTATING);
+    policy.backing(Backing.ROTATING).miss(4000);
     assertThat(touch(0).reads()).isEqualTo(Reads.KERNEL);
 
     touch(1000, i -> 1 + i);
     assertThat(misses).isLessThan(20);
+  }
+
+  @Test
+  void withFullMemoryADiskIsLeftToLinuxWhileAnotherThreadMissesElsewhere() {
+    policy.backing(Backing.ROTATING);
+    touch(1000, i -> i);
+    policy.task(1).miss(4000);
+
+    assertThat(policy.task(0).miss(2000).reads()).isEqualTo(Reads.KERNEL);
+    assertThat(policy.miss(2001).reads()).isEqualTo(Reads.KERNEL);
+    assertThat(policy.miss(2002).reads()).isEqualTo(Reads.KERNEL);
+    assertThat(policy.room(100_000).miss(2003).pages()).isNotEmpty();
+  }
+
+  @Test
+  void aThreadsFirstFaultIsLeftToLinux() {
+    policy.room(100_000);
+
+    assertThat(policy.miss(100).reads()).isEqualTo(Reads.KERNEL);
+    assertThat(policy.miss(700).pages()).isNotEmpty();
+  }
+
+  @Test
+  void linuxHearsOfTheHitsThatReadNothing() {
+    touch(500, i -> i);
+
+    assertThat(IntStream.range(500, 1000).mapToObj(this::touch))
+        .filteredOn(decision -> decision.pages().isEmpty())
+        .hasSizeGreaterThan(400)
+        .allMatch(decision -> decision.reads().leftToKernel());
   }
 
   @Test
@@ -186,7 +230,8 @@ class LookaheadTest {
 
   @Test
   void aSlowDriveGetsOneRequestThatEndsAtAGap() {
-    policy.latency(600_000).quietLatency(600_000).room(100_000).layout(0, 1, 2, 3, 4, 5, 7, 8);
+    policy.latency(600_000).quietLatency(600_000).room(100_000).mapping(1).miss(4000);
+    policy.mapping(0).layout(0, 1, 2, 3, 4, 5, 7, 8);
     TestPolicy.Decision decision = policy.miss(2);
 
     assertThat(decision.slots()).containsExactlyInAnyOrder(1, 2, 4, 5);
@@ -236,6 +281,7 @@ class LookaheadTest {
 
   @Test
   void whileATaskWaitsForTheCpuAScanIsLeftToLinuxSoThatItSleepsAtItsMisses() {
+    policy.miss(4000);
     assertThat(policy.cpuWanted(true).miss(0).reads()).isEqualTo(Reads.KERNEL);
 
     policy.cpuWanted(false);
@@ -256,6 +302,7 @@ class LookaheadTest {
   @ParameterizedTest
   @EnumSource(names = {"SOLID_STATE", "ROTATING", "ZSWAP"})
   void aSmallCgroupIsLeftToLinux(Backing backing) {
+    policy.miss(4000);
     policy.usage(999).backing(backing);
 
     assertThat(policy.miss(0).reads()).isEqualTo(Reads.KERNEL);

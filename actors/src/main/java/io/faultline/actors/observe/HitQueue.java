@@ -8,6 +8,12 @@ final class HitQueue {
   private static final int PROVIDER_BITS = 16;
   private static final int PROVIDER_MASK = (1 << PROVIDER_BITS) - 1;
 
+  /**
+   * Beyond so many places, a hit joins the latest place of its kind. The hits of a policy that
+   * leaves no miss to Linux are never spent, and would otherwise fill the heap.
+   */
+  private static final int ORDERED_RUNS = 4096;
+
   private int[] kinds = new int[8];
   private int[] counts = new int[8];
   private int head;
@@ -34,10 +40,13 @@ final class HitQueue {
   void add(int kind, int count) {
     hits += count;
     int mask = kinds.length - 1;
-    int last = (head + runs - 1) & mask;
-    if (runs > 0 && kinds[last] == kind) {
-      counts[last] += count;
-      return;
+    int oldest = runs < ORDERED_RUNS ? Math.max(0, runs - 1) : 0;
+    for (int run = runs - 1; run >= oldest; run--) {
+      int at = (head + run) & mask;
+      if (kinds[at] == kind) {
+        counts[at] += count;
+        return;
+      }
     }
     if (runs == kinds.length) {
       grow();

@@ -60,6 +60,9 @@ public final class Lookahead implements ReadaheadPolicy {
   private static final int POLITE_FAULTS = 64;
   private static final int WARY_FAULTS = 255;
 
+  /** Leaves a thread's first fault to Linux, because it cannot show that the page cache grows. */
+  private static final int FIRST_WARY = 2;
+
   /** A thread's state. With {@link Odds} and {@link Stride}, it has 156 bytes in C. */
   private static final class Reader {
     final Odds odds = new Odds();
@@ -68,7 +71,7 @@ public final class Lookahead implements ReadaheadPolicy {
     int credit = FIRST_CREDIT; // u16
     int guesses; // u16, the slots that it may read without any odds
     int polite; // u8, the faults for which it still leaves gaps for others on its CPU
-    int wary; // u8, the faults that it still leaves to Linux, to do no harm
+    int wary = FIRST_WARY; // u8, the faults that it still leaves to Linux, to do no harm
     long filePages = Long.MAX_VALUE; // u32, at its previous fault
 
     void count(Fault fault, boolean miss) {
@@ -170,6 +173,10 @@ public final class Lookahead implements ReadaheadPolicy {
           }
           return due ? readBlocks() : Reads.NONE;
         }
+        // A faster scan would take the disk from the others, and evict their pages.
+        if (full && area.queue.isShared(fault)) {
+          return Reads.KERNEL;
+        }
       }
       // A thread that never waits for the drive would keep its CPU from a task that does.
       if (reader.polite > 0 && !(miss && rotating)) {
@@ -183,8 +190,9 @@ public final class Lookahead implements ReadaheadPolicy {
         readAround();
       }
 
-      // A disk's price of an eviction is so high that even Linux's small window may do better.
-      if (full && rotating && reads.isEmpty()) {
+      // Linux needs the hits, or the windows of the misses that are left to it collapse.
+      // And a disk's price of an eviction is so high that even its small window may do better.
+      if (reads.isEmpty() && (!miss || (full && rotating))) {
         return Reads.KERNEL;
       }
       reader.credit -= full ? PAGE_COSTS * reads.size() : 0;
