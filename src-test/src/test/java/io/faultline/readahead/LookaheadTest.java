@@ -46,8 +46,8 @@ class LookaheadTest {
 
   /** A thread's first fault is left to Linux, whatever the other rules say. */
   private void skipFirstFaults() {
-    policy.task(0).miss(3000);
-    policy.task(1).miss(3500);
+    policy.task(0).miss(2);
+    policy.task(1).miss(3);
   }
 
   /** The pages from 0 to 4095 in an order that follows from a seed. */
@@ -149,7 +149,7 @@ class LookaheadTest {
     assertThat(policy.task(1).filePages(129).miss(2000).reads()).isEqualTo(Reads.KERNEL);
 
     policy.task(2).room(100_000).filePages(50_000);
-    touch(100, i -> i);
+    touch(100, i -> 100 + i);
     assertThat(misses).isLessThan(8);
   }
 
@@ -230,8 +230,8 @@ class LookaheadTest {
 
   @Test
   void aSlowDriveGetsOneRequestThatEndsAtAGap() {
-    policy.latency(600_000).quietLatency(600_000).room(100_000).mapping(1).miss(4000);
-    policy.mapping(0).layout(0, 1, 2, 3, 4, 5, 7, 8);
+    policy.latency(600_000).quietLatency(600_000).room(100_000).layout(0, 1, 2, 3, 4, 5, 7, 8);
+    policy.miss(6);
     TestPolicy.Decision decision = policy.miss(2);
 
     assertThat(decision.slots()).containsExactlyInAnyOrder(1, 2, 4, 5);
