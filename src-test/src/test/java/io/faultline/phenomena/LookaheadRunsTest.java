@@ -132,6 +132,27 @@ class LookaheadRunsTest {
         """);
   }
 
+  /** Without the series' fix of the classic LRU, its faster scan is killed with this seed. */
+  @Tag("integration")
+  @Test
+  void aFasterScanIsNotKilledByStaleStatistics() {
+    Scenario scan =
+        Scenario.text(
+            """
+            kernel = "6.18", seed = 1, init = parallel, push-out = false, groups.t.memory-max = 4912KiB
+            jitter { distribution = lognormal, share = 0.3 }
+            devices.d.model = hard-disk, swap.a { device = d, size = 32MiB }
+            files.r1 { device = d, size = 4MiB }
+            processes.p1 {
+              group = t, vmas.r2.pages = 2048
+              tasks.t1 { file = r1, pattern = strided, stride = 2, passes = 8 }
+              tasks.t2 { vma = r2, think = 50us, pattern = partly-random, random-share = 0.2, passes = 2 }
+            }
+            """);
+
+    assertThat(assertThatRun(scan.set(LOOKAHEAD)).keepsInvariants().value("oom_kill")).isZero();
+  }
+
   private static void assertSlowestLosesLittle(String experiment) {
     Scenario linux = Scenario.text(experiment);
 

@@ -12,8 +12,13 @@ import io.faultline.actors.memory.NodeLists;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 
-/** {@code machine.lru = classic}. */
-final class ClassicKind implements LruKind {
+/**
+ * {@code machine.lru = classic}.
+ *
+ * @param refillsEmptyList whether the kernel has the last patch of the series lookahead, with which
+ *     stale statistics cannot hide an empty inactive list
+ */
+record ClassicKind(boolean refillsEmptyList) implements LruKind {
 
   @Override
   public LruTraits traits(Kernel kernel) {
@@ -50,6 +55,6 @@ final class ClassicKind implements LruKind {
       Memory.Surroundings outside,
       Neighbours neighbours,
       Runnable minTtlExpired) {
-    return new ClassicLru(state, outside.kernel(), outside.swappiness());
+    return new ClassicLru(state, outside.kernel(), outside.swappiness(), refillsEmptyList);
   }
 }

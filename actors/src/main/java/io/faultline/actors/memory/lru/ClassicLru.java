@@ -64,6 +64,7 @@ final class ClassicLru implements LruPolicy {
   private final NodeLists node;
   private final IsolatedPages isolated;
   private final boolean isolationThrottles;
+  private final boolean refillsEmptyList;
   private final ClassicCandidates candidates;
   private final LruvecStats stats;
   private final Workingset workingset;
@@ -72,7 +73,8 @@ final class ClassicLru implements LruPolicy {
   /** {@code PG_active} of the pages that are held back. */
   private final FrameBits heldActive = new FrameBits();
 
-  ClassicLru(MemoryState state, Kernel kernel, int swappiness) {
+  ClassicLru(MemoryState state, Kernel kernel, int swappiness, boolean refillsEmptyList) {
+    this.refillsEmptyList = refillsEmptyList;
     this.frames = state.frames();
     this.groups = state.groups();
     this.vmstat = state.vmstat();
@@ -398,7 +400,7 @@ final class ClassicLru implements LruPolicy {
     }
     if (scan.targets[ACTIVE_ANON] > 0
         && group.inactivePages() + group.filePages() == 0
-        && !anonNeedsAging(group)) {
+        && !rebalances(job)) {
       job.meet(Obstacle.STALE_STATISTICS);
     }
     scan.turn = LISTS;
@@ -502,12 +504,20 @@ final class ClassicLru implements LruPolicy {
     if (!scan.rebalanced) {
       scan.rebalanced = true;
       if (groups.get(0).swapMax() > 0
-          && anonNeedsAging(job.group())
+          && rebalances(job)
           && take(job, ACTIVE_ANON, Memory.SWAP_CLUSTER_MAX)) {
         return Next.BATCH;
       }
     }
     return Next.OVER;
+  }
+
+  /** The test at the end of {@code shrink_lruvec}. */
+  private boolean rebalances(ReclaimJob job) {
+    return anonNeedsAging(job.group())
+        || (refillsEmptyList
+            && ClassicScan.of(job).targets[ACTIVE_ANON] > 0
+            && anon(job.group()).inactive().size() == 0);
   }
 
   private boolean anonNeedsAging(Group group) {

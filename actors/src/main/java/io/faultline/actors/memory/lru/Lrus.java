@@ -13,7 +13,7 @@ public final class Lrus {
   /** A built-in policy. */
   public static LruKind of(Lru.BuiltIn lru) {
     return switch (lru) {
-      case CLASSIC -> new ClassicKind();
+      case CLASSIC -> new ClassicKind(/* refillsEmptyList= */ false);
       case MULTI_GENERATION -> new MultiGenerationKind();
       case EXACT -> new ExactKind();
     };
@@ -26,7 +26,9 @@ public final class Lrus {
    */
   public static LruKind of(Experiment experiment, RunClasses classes) {
     Lru lru = experiment.machine().lru();
-    if (lru instanceof Lru.BuiltIn builtIn) {
+    if (lru == Lru.BuiltIn.CLASSIC && experiment.readahead().lookahead()) {
+      return new ClassicKind(/* refillsEmptyList= */ true);
+    } else if (lru instanceof Lru.BuiltIn builtIn) {
       return of(builtIn);
     }
     create(lru, classes); // fails now rather than at the first page

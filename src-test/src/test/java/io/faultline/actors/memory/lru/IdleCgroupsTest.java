@@ -60,7 +60,7 @@ class IdleCgroupsTest {
     LruPolicy lru =
         mglru
             ? new MultiGenerationLru(state, kernel, 60, job -> true)
-            : new ClassicLru(state, kernel, 60);
+            : new ClassicLru(state, kernel, 60, false);
     ReclaimJob job = MemoryFixtures.kswapd(state, 32);
     int passedOver = 0;
     for (int priority = 8; priority >= 0; priority--) {

@@ -81,7 +81,7 @@ class NodeReclaimRulesTest {
 
   @Test
   void aPageThatZswapHasWrittenBackEntersItsListAtTheHead() {
-    ClassicLru lru = new ClassicLru(state, Release.V6_12, 60);
+    ClassicLru lru = new ClassicLru(state, Release.V6_12, 60, false);
     for (FrameList list : List.of(anon(busy).inactive(), anon(busy).active())) {
       int written = MemoryFixtures.allocate(state, busy.index());
       int other = MemoryFixtures.allocate(state, busy.index());
@@ -97,7 +97,7 @@ class NodeReclaimRulesTest {
 
   @Test
   void aDeactivatedPageIsActivatedAgainByOneAccess() {
-    ClassicLru lru = new ClassicLru(state, Release.V6_12, 60);
+    ClassicLru lru = new ClassicLru(state, Release.V6_12, 60, false);
     ReclaimJob job = MemoryFixtures.ofGroup(state, busy, 32);
     int frame = MemoryFixtures.allocate(state, busy.index());
     assertThat(lru.inUse(job, frame, true, false)).isEqualTo(ReclaimJob.Outcome.KEEP);
