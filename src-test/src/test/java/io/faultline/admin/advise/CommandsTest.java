@@ -250,6 +250,8 @@ class CommandsTest {
     assertThat(machine.refuses(commands.persist())).contains("zram0 holds a file system");
     machine.with("units", "zramswap.service enabled");
     assertThat(machine.refuses(commands.persist())).contains("zramswap.service", "manages zram");
+    machine.with("timeout-list-unit-files", "");
+    assertThat(machine.refuses(commands.persist())).contains("systemd has not answered");
     assertThat(machine.state().keySet()).noneMatch(file -> file.contains("faultline"));
   }
 

@@ -46,6 +46,7 @@ record FakeMachine(Path root) {
           "grep -v \"^$1 \" proc/swaps > swaps; cat swaps > proc/swaps; rm swaps",
           "systemctl",
           """
+              [ ! -e "timeout-$1" ] || exit 1
               case " $* " in
                 *" LoadState "*) cat load-state ;;
                 *" ControlGroup "*) cat control-group ;;

@@ -216,6 +216,20 @@ class GoalCommandsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"timeout-list-unit-files", "timeout-show"})
+  void aTimeoutOfSystemdIsNotTakenForAnAreaWithoutAUnit(String timeout) throws Exception {
+    Commands commands = desktop("", Map.of("swap on drives", "12.5%"));
+    machine.with("units", "dev-sda2.swap").with(timeout, "");
+    assertThat(machine.refuses(commands.tryNow())).contains("systemd has not answered");
+    assertThat(machine.read("calls")).doesNotContain("swapoff /dev/sda2");
+    machine.without(timeout).run(commands.tryNow());
+    machine.with("timeout-show", "");
+    assertThat(machine.refuses(commands.undo())).contains("systemd has not answered");
+    machine.without("timeout-show").run(commands.undo());
+    assertThat(machine.read("proc/swaps")).contains("sda2").doesNotContain("faultline");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "type-sda2, crypt, is encrypted",
     "no-swapon, , does not accept the swap file",

@@ -283,11 +283,21 @@ warn_of_reload() {
   sleep 15
 }
 
-# Prints the unit that has the options of a swap area, if there is one.
+# A busy systemd can time out, which must not count as an empty answer. Assign the output, so that a failure ends the step.
+ask_systemd() {
+  manager "$@" || fail 'systemd has not answered. Repeat this step.'
+}
+
+# Prints the unit that has the options of a swap area, if there is one. A filtered list-unit-files would fail if nothing matches.
 swap_unit() {
-  systemctl list-unit-files --type=swap --no-legend --full | while read -r unit _; do
-    if [ "$(readlink -f "$(systemctl show --value -p What "$unit")")" = "$1" ]; then printf '%s\n' "$unit"; fi
-  done | head -n 1
+  units=$(ask_systemd list-unit-files --no-legend --full) || exit
+  for unit in $(printf '%s\n' "$units" | awk '$1 ~ /\.swap$/ { print $1 }'); do
+    what=$(ask_systemd show --value -p What "$unit") || exit
+    if [ "$(readlink -f "$what")" = "$1" ]; then
+      printf '%s\n' "$unit"
+      return
+    fi
+  done
 }
 
 # turn_off_others zram|drive. Without the drop-in, the start of any service could turn an area on again.
@@ -331,7 +341,8 @@ turn_on_others() {
       if [ -n "$area" ] && systemctl is-failed --quiet "systemd-zram-setup@${area##*/}.service" 2>/dev/null; then
         when_idle 1 "/sys/block/${area##*/}/reset"
       fi
-      [ -z "$(systemctl show --value -p FragmentPath "$unit")" ] || systemctl start "$unit"
+      fragment=$(ask_systemd show --value -p FragmentPath "$unit")
+      [ -z "$fragment" ] || systemctl start "$unit"
     elif ! is_swap "$area"; then
       swapon --priority "$((priority < 0 ? -1 : priority))" "$area"
     fi
@@ -416,7 +427,8 @@ remove_zram() {
 }
 
 need_no_zram_service() {
-  if systemctl list-unit-files --state=enabled '*zram*' | grep zram; then
+  units=$(ask_systemd list-unit-files --no-legend --full)
+  if printf '%s\n' "$units" | awk '$2 == "enabled" { print $1 }' | grep zram; then
     fail 'That service manages zram. Disable it without stopping it, then repeat this step.'
   fi
 }
@@ -442,7 +454,8 @@ need_same_encryption() {
 
 need_units_for_others() {
   other_areas drive | while read -r area _; do
-    [ -n "$(swap_unit "$area")" ] || fail "Neither fstab nor a unit turns on $area. Disable what does, then repeat this step."
+    unit=$(swap_unit "$area")
+    [ -n "$unit" ] || fail "Neither fstab nor a unit turns on $area. Disable what does, then repeat this step."
   done
 }
 
@@ -487,7 +500,8 @@ skip_swap_file_at_boot() {
 
 # A boot skips the other areas on drives only if the swap file is active. systemd has this link for each active unit.
 skip_others_at_boot() {
-  systemctl list-dependencies --plain --full swap.target | grep -o '[^ ]*\.swap$' | grep -v -e zram -e "$id" |
+  units=$(ask_systemd list-dependencies --plain --full swap.target)
+  printf '%s\n' "$units" | grep -o '[^ ]*\.swap$' | grep -v -e zram -e "$id" |
     while read -r unit; do
       write_file "/etc/systemd/system/$unit.d/zz-faultline-$id.conf" '[Unit]' \
         "After=var-faultline.$id-swapfile.swap" \
