@@ -87,7 +87,7 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:Success.",
-      "1:A run failed or violated an invariant.",
+      "1:A run failed, violated an invariant, or was left out because of a kill.",
       "2:The input is invalid.",
       "130:The command was interrupted."
     })

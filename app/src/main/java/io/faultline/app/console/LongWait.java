@@ -1,5 +1,7 @@
 package io.faultline.app.console;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,8 @@ public final class LongWait {
 
   /** With less time left, starting again would not pay. */
   private static final long WORTH_NANOS = 10_000_000_000L;
+
+  private static final long BUDGET_MINUTES = 2;
 
   private static final String BUDGET = "--budget";
   private static final String SCALE = "--scale";
@@ -106,7 +110,12 @@ public final class LongWait {
       return Optional.empty();
     }
     said = true;
-    List<String> ways = options.stream().map(option -> way(option, scale)).toList();
+    boolean overBudget = whole.nanos() > MINUTES.toNanos(BUDGET_MINUTES);
+    List<String> ways =
+        options.stream()
+            .filter(option -> overBudget || !option.equals(BUDGET))
+            .map(option -> way(option, scale))
+            .toList();
     return Optional.of(
         work
             + " will take "
@@ -117,7 +126,7 @@ public final class LongWait {
 
   private static String way(String option, OptionalInt scale) {
     return switch (option) {
-      case BUDGET -> BUDGET + " 2m";
+      case BUDGET -> BUDGET + " " + BUDGET_MINUTES + "m";
       case SCALE -> SCALE + " " + (scale.isPresent() ? String.valueOf(scale.getAsInt()) : "N");
       case PART -> "several machines with " + PART;
       case JOIN, LARGER_SCALE -> option;

@@ -48,6 +48,12 @@ class ProgressTest {
   }
 
   @Test
+  void aBudgetIsNotSuggestedForWorkThatAlreadyFitsIt() {
+    assertThat(lines(false, 1, 40, new LongWait(List.of("--budget", "--scale"))))
+        .contains("faultline: this will take about 40 s; for a quicker answer, use --scale 64.");
+  }
+
+  @Test
   void onATerminalTheSentenceReplacesTheLineOfProgress() {
     assertThat(lines(true, 1, 40, new LongWait(List.of())))
         .containsOnlyOnce("\u001b[Kfaultline: this will take about 40 s.");
