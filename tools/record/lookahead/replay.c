@@ -39,7 +39,7 @@ static_assert(sizeof(struct lookahead_thread) <= 256, "the state of a thread is 
 
 static const char *const units[] = {"PAGES", "SLOTS", NULL};
 static const char *const backings[] = {"NONE", "ZERO_MAP", "ZSWAP", "SYNCHRONOUS", "SOLID_STATE", "ROTATING", NULL};
-enum { SOLID_STATE = 4, ROTATING }; /* like mm/swap_lookahead.c, this shows the core only what is on a drive */
+enum { ZSWAP = 2, SOLID_STATE = 4, ROTATING }; /* like mm/swap_lookahead.c, this offers the core only pages on a drive */
 
 static struct lookup {
   long unit, distance, backing, slot, same_cgroup;
@@ -111,7 +111,8 @@ int main(void) {
       lookup->slot = number();
       lookup->same_cgroup = number();
     }
-    printf("%d\n", backing >= SOLID_STATE ? lookahead_decide(&fault) : lookahead_decide_without_drive(fault.capacity));
+    enum lookahead_source source = backing >= SOLID_STATE ? LOOKAHEAD_DRIVE : backing == ZSWAP ? LOOKAHEAD_ZSWAP : LOOKAHEAD_OTHER;
+    printf("%d\n", lookahead_applies(fault.thread, fault.miss, source) ? lookahead_decide(&fault) : LOOKAHEAD_LEAVE);
   }
   return 0;
 }

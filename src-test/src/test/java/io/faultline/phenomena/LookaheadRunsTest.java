@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code lookahead} does to whole machines. */
 class LookaheadRunsTest {
@@ -39,6 +40,18 @@ class LookaheadRunsTest {
 
     assertThat(assertThatRun(scan.set(LOOKAHEAD)).value("slowest") - free)
         .isBetween(100.0, 100 * 150.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pattern = sequential", "pattern = strided, stride = 2"})
+  void aRepeatedScanInZswapKeepsTheGainOfLinuxsReadahead(String pattern) {
+    assertSlowestLosesLittle(
+        """
+        kernel = "6.18", zswap.enabled = true, groups.g.memory-max = 4052KiB
+        devices.d.model = nvme, swap.s { device = d, size = 16MiB }
+        processes.p { group = g, vmas.v.pages = 1024, tasks.t { vma = v, passes = 4, %s } }
+        """
+            .formatted(pattern));
   }
 
   @Test

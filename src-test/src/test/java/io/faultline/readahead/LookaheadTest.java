@@ -17,6 +17,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -292,11 +293,23 @@ class LookaheadTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ZSWAP", "SYNCHRONOUS", "ZERO_MAP"})
-  void whatTheCpuReadsItselfIsNotReadAhead(Backing backing) {
-    policy.backing(backing);
+  void whatTheCpuReadsItselfIsLeftToLinux(Backing backing) {
     touch(100, i -> i);
+    policy.backing(backing);
 
-    assertThat(misses).isEqualTo(100);
+    assertThat(policy.miss(1000).reads()).isEqualTo(Reads.KERNEL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ZSWAP, false", "ZERO_MAP, true"})
+  void onlyAMissInZswapLeavesTheNextHitsToLinux(Backing backing, boolean readsOn) {
+    touch(100, i -> i);
+    policy.backing(backing).miss(4000);
+    policy.backing(Backing.SOLID_STATE);
+
+    assertThat(IntStream.range(100, 200).anyMatch(page -> !policy.hit(page).reads().leftToKernel()))
+        .isEqualTo(readsOn);
+    assertThat(policy.miss(1000).pages()).isNotEmpty();
   }
 
   @ParameterizedTest

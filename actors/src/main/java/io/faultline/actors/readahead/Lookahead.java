@@ -72,6 +72,7 @@ public final class Lookahead implements ReadaheadPolicy {
     int guesses; // u16, the slots that it may read without any odds
     int polite; // u8, the faults for which it still leaves gaps for others on its CPU
     int wary = FIRST_WARY; // u8, the faults that it still leaves to Linux, to do no harm
+    boolean inZswap; // whether its latest miss was
     long filePages = Long.MAX_VALUE; // u32, at its previous fault
 
     void count(Fault fault, boolean miss) {
@@ -93,27 +94,26 @@ public final class Lookahead implements ReadaheadPolicy {
 
   @Override
   public Reads onMiss(Fault fault) {
+    fault.threadState(Reader::new).inZswap = fault.backing() == Backing.ZSWAP;
     if (onDrive(fault)) { // Even a miss that Linux serves must not wait behind our reads.
       fault.areaState(Area::new).queue.missed(fault);
     }
-    return decide(fault, true);
+    return decides(fault) ? new Window(fault, true).choose() : Reads.KERNEL;
   }
 
   @Override
   public Reads onHit(Fault fault) {
-    return decide(fault, false);
+    return decides(fault) ? new Window(fault, false).choose() : Reads.KERNEL;
   }
 
-  private static Reads decide(Fault fault, boolean miss) {
-    if (decides(fault)) {
-      return new Window(fault, miss).choose();
-    }
-    return fault.capacity() < SMALL_MEMORY ? Reads.KERNEL : Reads.NONE;
-  }
-
-  /** Whether a fault gets a {@link Window}. The others take almost no time. */
+  /**
+   * Whether a fault gets a {@link Window}. The others take almost no time. A page that Linux read
+   * ahead from zswap is no longer there, so a hit follows the latest miss of its thread.
+   */
   static boolean decides(Fault fault) {
-    return onDrive(fault) && fault.capacity() >= SMALL_MEMORY;
+    return onDrive(fault)
+        && !fault.threadState(Reader::new).inZswap
+        && fault.capacity() >= SMALL_MEMORY;
   }
 
   /**

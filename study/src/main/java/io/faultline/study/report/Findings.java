@@ -213,7 +213,7 @@ public final class Findings {
           && use != null
           && use.reasons().contains(HeuristicUse.Reason.LEFT_TO_KERNEL)) {
         parts.add(
-            "It yields to Linux at a thread's first fault, in less than 4 MiB of memory, next to files or a tiny cgroup, on a disk with full memory, and while tasks wait for a CPU.");
+            "It yields to Linux in zswap, at a thread's first fault, in less than 4 MiB of memory, next to files or a tiny cgroup, on a disk with full memory, and while tasks wait for a CPU.");
       }
       if (summary.tasks().size() > 1 && used.configured()) {
         parts.add(
