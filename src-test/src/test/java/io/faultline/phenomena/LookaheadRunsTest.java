@@ -166,6 +166,48 @@ class LookaheadRunsTest {
     assertThat(assertThatRun(scan.set(LOOKAHEAD)).keepsInvariants().value("oom_kill")).isZero();
   }
 
+  @Test
+  void theFixOfTheLruLeavesReclaimAloneWhileItHasFilesToScan() {
+    assertSlowestLosesLittle(
+        """
+        kernel = "7.3", groups.g.memory-max = 256KiB
+        devices.d.model = nvme, swap.s { device = d, size = 2MiB }
+        files.f { device = d, size = 256KiB }
+        processes.p {
+          group = g, vmas.v { pages = 128, populate = true }
+          tasks.t {
+            phases = [
+              { vma = v, pattern = random, pages = 32, accesses = 96 }
+              { vma = v, pattern = sequential, first-page = 32, accesses = 32 }
+            ], repeat = 8
+          }
+        }
+        processes.q { group = g, tasks.t { file = f, write = true, think = 50us, pattern = random, passes = 2 } }
+        """);
+  }
+
+  @Test
+  void aStrideOnADiskLeavesNoPageBehindThatCostsARevolution() {
+    assertSlowestLosesLittle(
+        """
+        devices.d.model = hard-disk, swap.s { device = d, size = 16MiB }
+        objects.o.pages = 1024
+        processes.p.tasks.t { object = o, access = map, pattern = strided, stride = 2 }
+        """);
+  }
+
+  @Test
+  void aShortScanThatIsLeftToLinuxDoesNotWaitBehindItsNeighborsFirstWindows() {
+    assertSlowestLosesLittle(
+        """
+        groups.g.memory-max = 1MiB
+        devices.d.model = sata-ssd, swap.s { device = d, size = 4MiB }
+        objects.o.pages = 128
+        processes.p { group = g, vmas.v.pages = 128, tasks.t { vma = v, pattern = sequential } }
+        processes.q { group = g, tasks.t { object = o, access = map, pattern = sequential } }
+        """);
+  }
+
   private static void assertSlowestLosesLittle(String experiment) {
     Scenario linux = Scenario.text(experiment);
 

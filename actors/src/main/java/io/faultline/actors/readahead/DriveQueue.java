@@ -4,8 +4,8 @@ import io.faultline.actors.readahead.FaultContext.Backing;
 
 /**
  * What {@link Lookahead} knows about the drive of a swap area. While other threads miss too, it
- * bounds the pages in flight by a budget, as TCP does: the budget grows while misses are as fast as
- * they have been at best, and shrinks while they are slower.
+ * bounds the pages in flight by a budget, as TCP does: the budget starts small, grows while misses
+ * are as fast as they have been at best, and shrinks while they are slower.
  */
 final class DriveQueue {
 
@@ -18,6 +18,8 @@ final class DriveQueue {
   /** The budget counts sixteenths of a page. */
   private static final int PAGE = 16;
 
+  private static final int LEAST_BUDGET = 8 * PAGE;
+
   /** Linux's own largest window, besides the page that missed. */
   private static final int SMALL_WINDOW = 7;
 
@@ -27,7 +29,7 @@ final class DriveQueue {
   private static final int SHARED_DISK_PAGES = 64;
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
-  private int budget = 32 * PAGE;
+  private int budget = LEAST_BUDGET;
   private int misses;
   private long bestLatency;
   private int lastTask = -1;
@@ -47,7 +49,7 @@ final class DriveQueue {
       bestLatency = Math.min(bestLatency + bestLatency / 8192, Math.min(quiet, latency(fault)));
     }
     budget += isBusy(fault) ? -budget / 16 : PAGE / 2;
-    budget = Math.min(Math.max(8 * PAGE, budget), 256 * PAGE);
+    budget = Math.min(Math.max(LEAST_BUDGET, budget), 256 * PAGE);
 
     otherMiss = otherMiss(fault);
     lastTask = fault.task();

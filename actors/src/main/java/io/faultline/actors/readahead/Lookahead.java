@@ -232,11 +232,15 @@ public final class Lookahead implements ReadaheadPolicy {
       }
       // Each page of a stride needs a request, so it would take the quota of those who share it.
       boolean mayRequest = Math.abs(step) == 1 || rotating || !area.queue.isShared(fault);
+      // A page on the way to one that pays for a request would later need one of its own.
+      int paying = rings;
+      while (paying > 0 && profit(trail, side, paying - 1) < PRICE_OF_SLOW_REQUEST) {
+        paying--;
+      }
       int previous = fault.slot();
       int steps = 1;
       for (int ring = 0; ring < rings; ring++) {
-        boolean paysRequest =
-            !slow || (mayRequest && profit(trail, side, ring) >= PRICE_OF_SLOW_REQUEST);
+        boolean paysRequest = !slow || (mayRequest && ring < paying);
         for (; steps <= Odds.edge(ring) && reads.size() < most; steps++) {
           Candidate page = candidate(trail.unit(), steps * step).orElse(null);
           if (page != null && (paysRequest || merges(page, previous))) {

@@ -514,9 +514,11 @@ final class ClassicLru implements LruPolicy {
 
   /** The test at the end of {@code shrink_lruvec}. */
   private boolean rebalances(ReclaimJob job) {
+    long[] targets = ClassicScan.of(job).targets;
     return anonNeedsAging(job.group())
         || (refillsEmptyList
-            && ClassicScan.of(job).targets[ACTIVE_ANON] > 0
+            && targets[ACTIVE_ANON] > 0
+            && targets[FIRST_FILE] + targets[FIRST_FILE + 1] == 0
             && anon(job.group()).inactive().size() == 0);
   }
 
