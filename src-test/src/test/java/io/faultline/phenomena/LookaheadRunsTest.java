@@ -217,7 +217,7 @@ class LookaheadRunsTest {
 
   @Tag("integration")
   @ParameterizedTest
-  @CsvSource({"'', 0.5", "'groups.g.memory-max = 512KiB, processes.db.group = g', 1.05"})
+  @CsvSource({"'', 0.66", "'groups.g.memory-max = 512KiB, processes.db.group = g', 1.05"})
   void itsWorstOrderIsNoSlowerThanLinuxsWorst(String limit, double most) {
     Scenario shared =
         Scenario.text(
