@@ -44,7 +44,7 @@ class ClusterCampaignTest {
     }
   }
 
-  @Tag("system")
+  @Tag("clusters")
   @Test
   void aLeagueFromTwoNodesHasTheBytesOfCompare() throws Exception {
     Path file = Path.of("src/test/resources/league/small.conf").toAbsolutePath();
@@ -194,7 +194,7 @@ class ClusterCampaignTest {
     }
   }
 
-  @Tag("system")
+  @Tag("clusters")
   @Test
   void aSweepGrowsWhileItRunsAndChangesNoByte() throws Exception {
     SmallSweep grown = new SmallSweep(256, 30);

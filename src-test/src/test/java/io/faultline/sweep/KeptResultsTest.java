@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** One node that is both coordinator and worker, and a user who edits a class. */
-@Tag("system")
+@Tag("killed-sweeps")
 @Isolated
 class KeptResultsTest {
 

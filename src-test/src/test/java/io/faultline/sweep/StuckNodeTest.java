@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** An endless loop in a submitted class costs a node one thread, and both users learn of it. */
-@Tag("system")
+@Tag("killed-sweeps")
 @Isolated
 class StuckNodeTest {
 

@@ -47,7 +47,7 @@ class ScalesTest {
         ("curve " + file + " --x vm.page-cluster=0,3 --seeds 2 " + options).split(" ", -1));
   }
 
-  @Tag("integration")
+  @Tag("long-checks")
   @Test
   void aScaledCurveAndScaledAdviceWarnOfTheZswapShrinker() throws IOException {
     String shrinker = "--set=kernel=6.12 --set=zswap.shrinker-enabled=true";
