@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,26 +30,37 @@ class RandomClaimsTest {
   /** One seed in so many also has its bottlenecks tested, which takes about 50 runs. */
   private static final int WITH_BOTTLENECKS = 30;
 
+  /** Claims about holes in swap are rare, so this many further contentions with holes follow. */
+  private static final int WITH_HOLES = 40;
+
   @Tag("integration")
   @Test
   void noControlRefutesAClaimOfAFewExperiments() throws InterruptedException {
-    assertThat(claims(2, QUICK_SEEDS))
+    assertThat(claims(LongStream.range(2, 2 + QUICK_SEEDS)))
         .containsKeys(Kind.COLLAPSE, Kind.RIVALS, Kind.CONTROL_TIMES, Kind.CROSS_TALK);
   }
 
   @Test
   void aRivalThatEndedBeforeTheTaskBeganIsNamed() throws InterruptedException {
-    assertThat(claims(493, 1)).containsKey(Kind.RIVALS);
+    assertThat(claims(LongStream.of(493))).containsKey(Kind.RIVALS);
   }
 
   @Tag("random")
   @Test
   void noControlRefutesAClaimAndEveryKindOfClaimOccurs() throws InterruptedException {
     long seeds = Long.getLong("faultline.test.seeds", SEEDS);
-    Map<Kind, Integer> claims = claims(Long.getLong("faultline.test.first-seed", 0), seeds);
+    long first = Long.getLong("faultline.test.first-seed", 0);
+    boolean complete = seeds >= SEEDS;
+    LongStream withHoles =
+        LongStream.iterate(first + seeds, seed -> seed + 1)
+            .filter(seed -> seed % ANY_FEATURE != 0)
+            .filter(seed -> RandomContention.of(seed).setup().contains("used-swap"))
+            .limit(complete ? WITH_HOLES : 0);
+    Map<Kind, Integer> claims =
+        claims(LongStream.concat(LongStream.range(first, first + seeds), withHoles));
 
-    System.out.println("Claims tested in " + seeds + " experiments: " + claims);
-    if (seeds >= SEEDS) {
+    System.out.println("Claims tested: " + claims);
+    if (complete) {
       // Generated tasks are rarely in lock step, so the warning has its own test.
       assertThat(EnumSet.allOf(Kind.class))
           .allSatisfy(
@@ -59,11 +71,11 @@ class RandomClaimsTest {
     }
   }
 
-  private static Map<Kind, Integer> claims(long first, long count) throws InterruptedException {
+  private static Map<Kind, Integer> claims(LongStream seeds) throws InterruptedException {
     Map<Kind, Integer> claims = new EnumMap<>(Kind.class);
     List<String> refuted = new ArrayList<>();
     try (SpareRuntimes spares = new SpareRuntimes()) {
-      for (long seed = first; seed < first + count; seed++) {
+      for (long seed : seeds.toArray()) {
         RandomContention contention = seed % ANY_FEATURE == 0 ? null : RandomContention.of(seed);
         // A race would not repeat in the control.
         String text =
