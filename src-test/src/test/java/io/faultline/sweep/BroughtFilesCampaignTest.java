@@ -47,18 +47,21 @@ class BroughtFilesCampaignTest {
       }
       """;
 
-  /** The axis names the trace by a relative path, and each host has another working directory. */
+  /**
+   * The axis names the trace by a relative path, and each host has another working directory. A
+   * smaller cgroup could be killed while its writes wait in a plug.
+   */
   private static final String DEFINITION =
       """
       experiment {
         kernel = "6.12"
         devices.d.model = nvme
         swap.s { device = d, size = 32MiB }
-        groups.g.memory-max = 4MiB
+        groups.g.memory-max = 6MiB
         processes.app { trace = "%s", group = g, accesses = 6000 }
         readahead.algorithm = Mine
       }
-      axes { groups.g.memory-max = [3MiB, 4MiB], processes.app.trace = [large.trace] }
+      axes { groups.g.memory-max = [6MiB, 7MiB], processes.app.trace = [large.trace] }
       seeds = %d
       """;
 
