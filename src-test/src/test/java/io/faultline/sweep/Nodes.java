@@ -10,10 +10,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Nodes of a cluster, each a process of its own with one worker, and processes that submit. */
 final class Nodes implements AutoCloseable {
@@ -32,10 +32,13 @@ final class Nodes implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** So many nodes on ports of this host that are free; none is started. */
+  /**
+   * So many nodes on free ports of this host; none is started. The ports ascend, so the first node
+   * becomes the coordinator: of the nodes that form a cluster, Akka chooses the lowest address.
+   */
   static Nodes onFreePorts(Path directory, int count) throws IOException {
     Nodes nodes = new Nodes(directory);
-    Set<Integer> ports = new LinkedHashSet<>();
+    Set<Integer> ports = new TreeSet<>();
     while (ports.size() < count) {
       ports.add(freePort(InetAddress.getLoopbackAddress()));
     }
