@@ -109,6 +109,32 @@ class ClusterCampaignTest {
 
   @Tag("clusters")
   @Test
+  void aRestartedNodeIsNotTakenForLostWhileItJoins() throws Exception {
+    SmallSweep small = SmallSweep.BRIEF;
+    Path out = directory.resolve("out");
+    Path slowJoins =
+        Files.writeString(
+            directory.resolve("akka.conf"), "akka.cluster.leader-actions-interval = 5s");
+    try (Nodes nodes = Nodes.onFreePorts(directory, 2)) {
+      String journal = directory.resolve("journal").toString();
+      nodes.node(
+          0, "--roles", "coordinator", "--dir", journal, "--akka-config", slowJoins.toString());
+      Program worker = nodes.node(1);
+      Program sweep = nodes.submit(small.file(directory), out);
+      sweep.until(() -> SmallSweep.done(out) > 10);
+
+      worker.kill();
+      sweep.until(() -> times(sweep, " was lost; it") == 1);
+      nodes.begin(1);
+
+      assertThat(sweep.exitCode()).as(sweep.said()).isZero();
+      assertThat(sweep.said()).containsOnlyOnce(" was lost").containsOnlyOnce(" is back");
+      small.assertUndisturbedResults(out);
+    }
+  }
+
+  @Tag("clusters")
+  @Test
   void aNodeWithoutTheUsersClassIsNamedAndTheOtherFinishes() throws Exception {
     String source =
         Files.writeString(

@@ -6,13 +6,18 @@ import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.MemberEvent;
 import akka.cluster.ClusterEvent.ReachabilityEvent;
 import akka.cluster.Member;
+import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
 import io.faultline.sweep.SweepMessage.NodeNews;
 import io.faultline.sweep.SweepMessage.NodeNews.Kind;
+import java.util.Set;
 
 /** Tells a coordinator what the end of a worker does not: whether its node left or was lost. */
 final class ClusterNews {
+
+  private static final Set<MemberStatus> JOINED =
+      Set.of(MemberStatus.weaklyUp(), MemberStatus.up(), MemberStatus.leaving());
 
   private ClusterNews() {}
 
@@ -35,6 +40,19 @@ final class ClusterNews {
                 context.messageAdapter(ReachabilityEvent.class, ClusterNews::ofReachability),
                 ReachabilityEvent.class));
     return addressOf(cluster.selfMember());
+  }
+
+  /** Whether the node at an address has finished joining, as far as the actor's node knows. */
+  static boolean hasJoined(ActorContext<?> context, Address node) {
+    if (node.hasLocalScope()) {
+      return true;
+    }
+    for (Member member : Cluster.get(context.getSystem()).state().getMembers()) {
+      if (member.address().equals(node) && JOINED.contains(member.status())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static NodeNews ofMember(MemberEvent event) {

@@ -40,6 +40,7 @@ import io.faultline.sweep.SweepMessage.StillRunning;
 import io.faultline.sweep.SweepMessage.Stopping;
 import io.faultline.sweep.SweepMessage.Submit;
 import io.faultline.sweep.SweepMessage.Survey;
+import io.faultline.sweep.SweepMessage.Watch;
 import io.faultline.sweep.SweepMessage.WorkerLost;
 import io.faultline.sweep.SweepMessage.Written;
 import io.faultline.sweep.SweepSnapshot.Sweep;
@@ -92,6 +93,9 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
 
   private static final int SHOWN_ID = 12;
   private static final Duration SURVEY_EVERY = Duration.ofSeconds(1);
+
+  /** A node that has not joined by then has probably been removed. */
+  private static final int LONGEST_JOIN_SECONDS = 30;
 
   private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
 
@@ -225,6 +229,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         .forAnyState()
         .onCommand(Reports.class, this::onReports)
         .onCommand(StillRunning.class, this::onStillRunning)
+        .onCommand(Watch.class, this::onWatch)
         .onCommand(WorkerLost.class, this::onWorkerLost)
         .onCommand(CallRoll.class, this::onCallRoll)
         .onCommand(NodeNews.class, this::onNodeNews)
@@ -519,11 +524,25 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
 
   private void know(String worker, ActorRef<WorkerMessage> reference) {
     if (roster.add(worker)) {
-      context.watchWith(reference, new WorkerLost(worker));
+      watch(worker, reference, roster.wasLost(worker) ? 0 : LONGEST_JOIN_SECONDS);
       if (reference.path().address().hasLocalScope() && !isLocal(worker)) {
         own.add(worker);
       }
     }
+  }
+
+  /** While a restarted node joins, Akka would report its workers as dead, like the former ones. */
+  private void watch(String worker, ActorRef<WorkerMessage> reference, int patience) {
+    if (patience == 0 || ClusterNews.hasJoined(context, reference.path().address())) {
+      context.watchWith(reference, new WorkerLost(worker));
+    } else {
+      timers.startSingleTimer(new Watch(worker, reference, patience - 1), Duration.ofSeconds(1));
+    }
+  }
+
+  private Effect<SweepEvent, SweepState> onWatch(Watch due) {
+    watch(due.worker(), due.reference(), due.patience());
+    return Effect().none();
   }
 
   private static boolean isLocal(String worker) {

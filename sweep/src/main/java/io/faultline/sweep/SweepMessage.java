@@ -116,6 +116,14 @@ public sealed interface SweepMessage {
   /** Results are in the journal, and more may follow. */
   record Written() implements SweepMessage {}
 
+  /**
+   * Time to watch a worker, if its node has joined.
+   *
+   * @param patience how many more seconds that may take
+   */
+  record Watch(String worker, ActorRef<WorkerMessage> reference, int patience)
+      implements SweepMessage {}
+
   /** A worker is gone, or its node. */
   record WorkerLost(String worker) implements SweepMessage {}
 
